@@ -65,11 +65,15 @@ void choose_view(SideBySide& other, std::string_view verb, std::string_view argu
 }
 
 // Returns the command that goes to the step which the other side has shown.
-std::string switch_to(const SideBySide* other, Controller& host) {
+std::string switch_to(const SideBySide* other, Controller& host, std::size_t asked_at) {
   if (other == nullptr) return {};
   // The switch replaces `other`.
   const std::size_t step = other->timeline().position();
-  if (!host.execute(std::string(other->switch_command()))) return {};
+  const std::string command(other->switch_command());
+  // Such a replay ends at the cursor, which has since gone to one of the story's rows.
+  if (command.starts_with("without ") && !command.ends_with("--to-end"))
+    host.execute(text("jump {}", asked_at));
+  if (!host.execute(command)) return {};
   return text("jump {}", std::min(step, host.branch().length()));
 }
 
@@ -91,7 +95,7 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "link") return show_link(leading_number<std::size_t>(argument) - 1);
   if (verb == "without") return what_if(leading_number<std::size_t>(argument));
   if (verb == "other") return show_other_run(leading_number<std::size_t>(argument) - 1);
-  if (verb == "switch") return switch_to(other_.get(), host_);
+  if (verb == "switch") return switch_to(other_.get(), host_, question_position_.position);
   if (verb == "failure") return open_failure();
   if (verb == "remedy") return show_remedy(leading_number<std::size_t>(argument) - 1);
   choose_question_by(verb, trimmed(action.substr(action.find(verb) + verb.size())));

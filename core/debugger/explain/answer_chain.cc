@@ -431,11 +431,17 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
     const auto is_its = [&](const WhyLink& link) { return one.has_step(link.step); };
     if (std::ranges::none_of(answer.links, is_its)) cleared.push_back(one);
   }
-  answer.notes = findings.faults.notes;
+  answer.notes.clear();
   for (const Intervention& one : cleared) answer.non_causes.push_back({one.step(), one.name});
-  if (!cleared.empty() && findings.comparison.faults.empty()) {
-    answer.notes.push_back(text("Not a cause: {}. The outcome is the same without {}.",
-                                listed(cleared), plural(cleared.size(), "it", "any one of them")));
+  // The verdicts on a result already cover its faults.
+  const bool has_verdicts = holds_alternative<ResultOutcome>(answer.question.outcome);
+  if (!cleared.empty() && !has_verdicts) {
+    // If any two of three crashes take the quorum, the third one is as much a cause as those that were named.
+    const bool may_be_spare = !findings.comparison.with_role(FaultRole::Substitute).empty();
+    answer.notes.push_back(
+        may_be_spare ? text("The outcome is also the same without {}.", listed(cleared))
+                     : text("Not a cause: {}. The outcome is the same without {}.", listed(cleared),
+                            plural(cleared.size(), "it", "any one of them")));
   }
   if (const auto& first = findings.first_violation) {
     answer.notes.push_back(text(
@@ -447,7 +453,7 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
         text("{} is violated at step {} even with this fix; `why {}` explains that.",
              narration::invariant_text(one.what.invariant), one.step, one.step));
   }
-  if (!findings.faults.untested.empty()) {
+  if (!findings.faults.untested.empty() && !has_verdicts) {
     answer.notes.push_back(
         text("The replays did not decide about {}.", listed(findings.faults.untested)));
   }
@@ -568,9 +574,9 @@ WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFin
     answer.first_difference = findings.faulty->difference;
   }
   add_notes(answer, findings);
-  if (!findings.comparison.causes().empty() && !findings.faulty && !is_refuted)
+  if (asked != nullptr) add_comparison(answer, findings);
+  if (!answer.stories.empty() && !findings.faulty && !is_refuted)
     answer.notes.insert(answer.notes.begin(), direct);
-  if (holds_alternative<ResultOutcome>(answer.question.outcome)) add_comparison(answer, findings);
   use_plain_names(timeline, answer);
   return answer;
 }

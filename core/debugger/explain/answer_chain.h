@@ -25,8 +25,8 @@ struct CauseFindings {
   std::size_t harm_step = 0;
   TriggerFindings faults = {};
   TriggerFindings commands = {};
+  FaultComparison comparison = {};  // `faults` has the same, for the links
   // -- only for a client's result
-  FaultComparison comparison = {};
   std::vector<Story> stories = {};
   std::string mechanism = {};  // as the stories show it, if they do
 };

@@ -1,6 +1,7 @@
 // Formats an answer for the console, for programs and for a report.
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 
 #include "base/json_string.h"
 #include "base/strings/ascii.h"
@@ -9,6 +10,7 @@
 #include "base/text.h"
 #include "compat/bug_lookup.h"
 #include "explain/answer.h"
+#include "explain/other_run_time.h"
 #include "explain/step_link.h"
 
 namespace orrery::explain {
@@ -167,8 +169,12 @@ std::string story_text(const WhyAnswer& answer, const Story& story) {
   other.front() = lower_case(other.front());
   std::string out = text("\n  This run, and the other run {}:\n", other);
   for (const StoryRow& row : story.rows) {
-    std::string there = row.there && !row.is_shared ? "Other run: " + row.there->sentence : "";
-    if (!there.empty()) there.insert(0, "  ");
+    const std::string time = other_run_time(story, row);
+    std::string there;
+    if (row.there && (!row.is_shared || !time.empty())) {
+      there = text("  Other run{}: {}", time.empty() ? "" : " at " + time,
+                   row.is_shared ? "The same." : row.there->sentence);
+    }
     const std::string here =
         row.here ? (row.is_shared ? "Both runs: " : "") + row.here->sentence : "";
     out += timed_lines(time_in(story, (row.here ? row.here : row.there)->time),
@@ -187,7 +193,9 @@ std::string chain_text(const WhyAnswer& answer) {
     const std::string line = labeled_line_text(answer, link);
     const bool is_repeated = answer.sentence.find(link.sentence) != std::string::npos;
     if (is_repeated && line.empty() && !link.is_tested()) continue;
-    out += timed_lines(seconds_text(link.time, is_fine), {link.sentence, line, link.test});
+    out +=
+        timed_lines(seconds_text(link.time, is_fine),
+                    {link.sentence, line, answer.sentence.ends_with(link.test) ? "" : link.test});
   }
   return out.empty() ? out : "\n" + out;
 }
@@ -203,9 +211,10 @@ std::string story_markdown(const Story& story) {
       text("| Time | This run | {} |\n|---|---|---|\n", markdown_text(story.other.title));
   for (const StoryRow& row : story.rows) {
     const std::string there = row.there ? markdown_text(row.there->sentence) : "";
-    out += text("| {} | {} | {} |\n", time_in(story, (row.here ? row.here : row.there)->time),
+    const std::string time = other_run_time(story, row);
+    out += text("| {} | {} | {}{} |\n", time_in(story, (row.here ? row.here : row.there)->time),
                 row.here ? markdown_text(row.here->sentence) : "",
-                row.is_shared ? "The same." : there);
+                time.empty() ? "" : text("At {}: ", time), row.is_shared ? "The same." : there);
   }
   return out + "\n";
 }
@@ -220,6 +229,15 @@ const Remedy* best_remedy(const WhyAnswer& answer) {
 std::string time_in(const Story& story, Nanos time) {
   return seconds_text(
       time, story.rows.back().link.time - story.rows.front().link.time < seconds(1).value());
+}
+
+std::string other_run_time(const Story& story, const StoryRow& row) {
+  if (!row.here || !row.there) return {};
+  // As for results, a short delay of the same event is no difference.
+  if (row.is_shared && std::abs(row.here->time - row.there->time) < result::kNotableDelay.value())
+    return {};
+  const std::string time = time_in(story, row.there->time);
+  return time == time_in(story, row.here->time) ? "" : time;
 }
 
 std::string_view to_text(LinkRole role) {

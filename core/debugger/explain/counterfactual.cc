@@ -355,7 +355,12 @@ Counterfactual counterfactual_without(const Intervention& left_out, BranchOfRun 
 Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_t step,
                                        const WhyQuestion* question, const WhatIfOptions& options) {
   if (const auto valid = check_step(timeline, step); !valid) return fail(valid.error());
-  const std::vector<Intervention> all = interventions_of(timeline, branch_length(timeline));
+  // The replay must be the one that tested the question, and only a result is tested by the scenario's lines.
+  WhatIfOptions settings = options;
+  if (question != nullptr && !holds_alternative<ResultOutcome>(question->outcome))
+    settings.scenario.reset();
+  const std::vector<Intervention> all =
+      interventions_of(timeline, branch_length(timeline), settings.scenario.get());
   const auto left_out =
       std::ranges::find_if(all, [&](const auto& one) { return one.has_step(step); });
   if (left_out == all.end()) {
@@ -369,11 +374,7 @@ Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_
                              timeline.action_before(step))));
   }
   const RunChange change{.omitted = left_out->steps};
-  // The replay must be the one that tested the question, and only a result is tested by the scenario's lines.
-  WhatIfOptions settings = options;
-  if (!left_out->is_fault ||
-      (question != nullptr && !holds_alternative<ResultOutcome>(question->outcome)))
-    settings.scenario.reset();
+  if (!left_out->is_fault) settings.scenario.reset();
   WhatIfRun run(timeline, change, settings);
   const std::string outcome = run.replay() ? run.changed_outcome(change, question) : "";
   const auto replay = run.replay();

@@ -12,9 +12,11 @@ namespace {
 
 // Puts back each fault that the other result survives. Each of the rest brings the recorded result back by itself.
 void find_substitutes(Trials& trials, FaultComparison& out) {
-  std::vector<ComparedFault> group = out.faults;
-  out.without_substitutes = *out.without_all;
+  std::vector<ComparedFault> group = out.with_role(FaultRole::Irrelevant);
+  out.without_substitutes = trials.result_of(change_without(group));
+  if (!is_different(out.without_substitutes)) return;
   for (ComparedFault& one : out.faults) {
+    if (one.role != FaultRole::Irrelevant) continue;
     std::vector<ComparedFault> rest = group;
     std::erase_if(rest, [&](const ComparedFault& f) { return f.what.steps == one.what.steps; });
     const OutcomeCheck check = trials.result_of(change_without(rest));
@@ -33,12 +35,14 @@ std::string fault_list(const std::vector<ComparedFault>& some, std::string_view 
   for (std::size_t i = 0; i < std::min(some.size(), kMaxNamed); ++i) {
     if (i > 0) out += i + 1 == some.size() ? text(" {} ", last) : ", ";
     out += name_of(some[i].what);
-    // Two lines can have the same text.
+    // Two faults can have the same text.
     const auto is_alike = [&](const ComparedFault& other) {
       return name_of(other.what) == name_of(some[i].what);
     };
-    if (!some[i].what.line.label.empty() && std::ranges::count_if(some, is_alike) > 1)
-      out += text(" in line {}", some[i].what.line.label);
+    if (std::ranges::count_if(some, is_alike) == 1) continue;
+    const Intervention& what = some[i].what;
+    out += what.line.label.empty() ? text(" at step {}", what.step())
+                                   : text(" in line {}", what.line.label);
   }
   if (some.size() <= kMaxNamed) return out;
   return text("{} {} {}", out, last, count_text(some.size() - kMaxNamed, "other fault"));
@@ -85,9 +89,7 @@ FaultComparison compare_faults(Trials& trials, const std::vector<Intervention>& 
   }
   if (faults.size() < 2) return out;
   out.without_all = trials.result_of(change_without(out.faults));
-  if (is_different(*out.without_all) &&
-      out.with_role(FaultRole::Irrelevant).size() == faults.size())
-    find_substitutes(trials, out);
+  find_substitutes(trials, out);
   return out;
 }
 
@@ -116,6 +118,11 @@ std::vector<std::string> further_verdicts(const FaultComparison& comparison) {
   const std::vector<ComparedFault> needed = comparison.with_role(FaultRole::Needed);
   for (std::size_t i = 0; !have_one_clause(needed) && i < std::min(needed.size(), kMaxTests); ++i)
     out.push_back(test_of(needed[i]));
+  if (const auto spare = comparison.with_role(FaultRole::Substitute);
+      !spare.empty() && !needed.empty()) {
+    out.push_back(text("It also took one of {}: without all of them, {}.", fault_list(spare, "or"),
+                       comparison.without_substitutes.clause));
+  }
   // A fault that is not needed by itself can still be enough for the result once another one is gone.
   if (const auto others = comparison.with_role(FaultRole::Irrelevant); !others.empty()) {
     const bool is_same_without_all = others.size() == comparison.faults.size() &&
@@ -146,6 +153,7 @@ TriggerFindings as_triggers(const FaultComparison& comparison) {
                           comparison.without_substitutes.clause)});
     }
     if (one.role == FaultRole::Irrelevant) out.non_causes.push_back(one.what);
+    if (one.role == FaultRole::Untested) out.untested.push_back(one.what);
   }
   return out;
 }

@@ -1,7 +1,7 @@
-// Finds the faults that a client's result needs, by leaving out each one in turn and comparing the results.
+// Finds the faults that a result or another outcome needs, by leaving out each one in turn and comparing the two runs.
 //
 // Two faults can each be enough for a result, so that neither seems to matter. The run is therefore also replayed
-// without all of them.
+// without all that seem not to.
 #pragma once
 
 #include <cstddef>

@@ -267,14 +267,16 @@ bool is_injected_fault(const sim::Action& action) {
          holds_alternative<sim::Install>(action);
 }
 
-std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::size_t position) {
+std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::size_t position,
+                                           const ScenarioReplays* lines) {
   std::vector<Intervention> out;
   for (std::size_t step = 1; step <= position; ++step) {
     const sim::Action action = timeline.action_before(step);
     if (holds_alternative<sim::Deliver>(action) || holds_alternative<sim::RunLane>(action))
       continue;
     const bool is_fault = is_injected_fault(action);
-    if (is_fault && !out.empty() && continues_fault(timeline, out.back(), step)) {
+    if (is_fault && !out.empty() && continues_fault(timeline, out.back(), step) &&
+        (lines == nullptr || lines->line_of_fault(step) == lines->line_of_fault(step - 1))) {
       out.back().steps.push_back(step);
     } else if (is_fault || is_command_action(action)) {
       out.push_back({.is_fault = is_fault, .steps = {step}});

@@ -35,8 +35,10 @@ bool is_injected_fault(const sim::Action& action);
 // If the action of this step is a restart, a heal or another repair, returns the step of its fault. Otherwise 0.
 std::size_t fault_ended_by(const sim::Timeline& timeline, std::size_t step);
 
-// The interventions of the current branch up to `position`, ordered by their first steps.
-std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::size_t position);
+// The interventions of the current branch up to `position`, ordered by their first steps. Cuts in a row can be one
+// partition, unless `lines` is given and has them in different lines.
+std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::size_t position,
+                                           const ScenarioReplays* lines = nullptr);
 
 // Merges each long series of like commands into one intervention, so that testing them takes few replays. A command
 // with a step in `kept_apart` stays as it is.

@@ -276,12 +276,11 @@ void EventRecorder::observe_decision(std::uint32_t client, const client::ClientD
                             ? about.lease == own_lease_ && subject_.kind == WorkKind::Program
                             : one->is_subject;
   event.is_setback = decision.kind == Decided::GaveUpLease;
-  event.clause = decision.kind == Decided::Moved
-                     ? text("c{} moved to n{} after {}", client, decision.to, reason)
-                     : reason;
+  event.is_move = decision.kind == Decided::Moved;
+  event.clause =
+      event.is_move ? text("c{} moved to n{} after {}", client, decision.to, reason) : reason;
   // The direct answer knows the rule behind an error.
-  if (decision.kind != Decided::Moved &&
-      decision.reason.kind == client::Setback::Kind::ErrorResponse)
+  if (!event.is_move && decision.reason.kind == client::Setback::Kind::ErrorResponse)
     event.clause.clear();
   if (event.is_setback) event.clause = text("c{} gave up renewing it", client);
 }

@@ -33,6 +33,7 @@ struct StoryRecord {
   std::vector<trace::Blocker> blockers = {};
   bool is_of_subject = false;
   bool is_setback = false;  // a call has failed, or a client has given up
+  bool is_move = false;     // a client goes to another member
 
   bool is_shared = false;  // the other run has it too
   bool is(Kind kind) const { return told.kind == kind; }

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "compat/bug_switches.h"
 #include "compat/safety_rule_table.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/list_format.h"
 #include "explain/narration/plain_names.h"
 #include "explain/narration/why/why.h"
@@ -146,10 +147,12 @@ std::string answer_about_result(const WhyAnswer& untested, const CauseFindings& 
   // The fault only made the client log in again. The direct answer knows why that was refused.
   if (get<ResultOutcome>(untested.question.outcome).result.error == wire_text(Errc::AuthFailed))
     return text("{} {}", direct, verdict_on_causes(findings.comparison));
-  return text(
-      "{} {}",
-      findings.mechanism.empty() ? first_sentence_of(direct) : std::string_view(findings.mechanism),
-      verdict_on_causes(findings.comparison));
+  std::string mechanism = findings.mechanism;
+  if (const auto* key = get_if<KeyTopic>(&untested.question.topic);
+      key != nullptr && !mechanism.empty())
+    mechanism.insert(0, narration::shown_key(Blob(key->key)) + " was deleted with its lease. ");
+  return text("{} {}", mechanism.empty() ? first_sentence_of(direct) : std::string_view(mechanism),
+              verdict_on_causes(findings.comparison));
 }
 
 // The untested answer describes the mechanism. It stands, unless the replays cleared every fault that it blames.
@@ -172,7 +175,7 @@ std::string answer_about_thing(const WhyAnswer& untested, const CauseFindings& f
                 first_sentence_of(untested.links.back().sentence), first_sentence_of(mechanism));
   }
   if (is_confirmed) return mechanism;
-  if (!triggers.empty()) return text("{} {}", mechanism, triggers.back().test);
+  if (!triggers.empty()) return text("{} {}", mechanism, verdict_on_causes(findings.comparison));
   return is_refuted
              ? text("{} The outcome is the same without {}.", untested.sentence, cleared->name)
              : mechanism;

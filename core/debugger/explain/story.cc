@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/intervention.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -134,11 +135,11 @@ class StoryTeller {
     add(last_of(thread, [](const StoryRecord& one) {
       return one.is(EventKind::Decision) && one.is_setback;
     }));
-    add(move_before(hitch, thread));
+    add_moves(hitch);
     // A fault that holds nothing up has done its part by changing the leader, or the request's member.
     if (!are_all_causes_seen(thread)) {
       add(last_of(here_, unshared(EventKind::Elected)));
-      if (move_before(hitch, thread) == nullptr) add(first_of(thread, of_kind(EventKind::Sent)));
+      if (moves_before(hitch).empty()) add(first_of(thread, of_kind(EventKind::Sent)));
     }
     add_thread(thread);
     add_background(thread);
@@ -235,14 +236,19 @@ class StoryTeller {
     });
   }
 
-  // The client's decision that took the thread to the member at which it was held up.
-  const StoryRecord* move_before(const StoryRecord* hitch, const RunEvents& thread) const {
-    // A move that both runs share can be the work of another cause.
-    const bool may_be_shared = setting_.causes.size() > 1;
-    return last_of(thread, [&](const StoryRecord& one) {
-      return hitch != nullptr && one.is(EventKind::Decision) && (may_be_shared || !one.is_shared) &&
-             one.told.step < hitch->told.step && one.told.member == hitch->told.member;
-    });
+  // The client's moves that took the thread to the member at which it was held up, the last one first. They can be
+  // older than the thread, as when a lease was still renewed at that member.
+  std::vector<const StoryRecord*> moves_before(const StoryRecord* hitch) const {
+    constexpr std::size_t kMaxMoves = 2;
+    const StoryRecord* end = hitch != nullptr ? hitch : turn_;
+    std::vector<const StoryRecord*> out;
+    for (const StoryRecord& one : here_ | std::views::reverse) {
+      const bool is_its = end == nullptr
+                              ? one.is_of_subject && !one.is_shared
+                              : one.thing == end->thing && one.told.step < end->told.step;
+      if (one.is_move && is_its && out.size() < kMaxMoves) out.push_back(&one);
+    }
+    return out;
   }
 
   bool are_all_causes_seen(const RunEvents& thread) const {
@@ -313,8 +319,11 @@ class StoryTeller {
   // The hitch, together with what the client decided before and after it.
   std::string cause_in(const RunEvents& thread, const StoryRecord* hitch) const {
     std::string cause = hitch == nullptr ? "" : clause_of_hitch(*hitch);
-    if (const StoryRecord* move = move_before(hitch, thread))
-      cause = text("{}, and {}", move->clause, cause);
+    // A move that both runs share can be the work of another cause.
+    const std::vector<const StoryRecord*> moves = moves_before(hitch);
+    if (hitch != nullptr && !moves.empty() && moves.front()->told.member == hitch->told.member &&
+        (setting_.causes.size() > 1 || !moves.front()->is_shared))
+      cause = text("{}, and {}", moves.front()->clause, cause);
     const StoryRecord* decision = last_of(thread, [](const StoryRecord& one) {
       return one.is(EventKind::Decision) && !one.clause.empty();
     });
@@ -344,7 +353,11 @@ class StoryTeller {
     }
     // A program survives a broken connection, so only the direct answer can say what ended it.
     if (hitch == nullptr && got_.work.kind == StartedKind::Program) return mechanism_of_luck();
-    if (lost != nullptr && hitch == nullptr) cause = lost->clause;
+    // A watch that has resumed lacks nothing merely because it was disconnected.
+    if (hitch == nullptr && lost != nullptr) {
+      const bool is_back = resumed != nullptr && resumed->told.step > lost->told.step;
+      cause = is_back && !is_compacted() ? "" : lost->clause;
+    }
     const std::string happened = what_happened();
     if (cause.empty() || happened.empty()) return mechanism_of_luck();
     return sentence_about_subject(text(
@@ -418,6 +431,36 @@ class StoryTeller {
                      .is_shared = event->is_shared});
   }
 
+  // A move for which there is no room goes into the row of the wait that it led to.
+  void add_moves(const StoryRecord* hitch) {
+    std::vector<std::string> folded;
+    for (const StoryRecord* move : moves_before(hitch)) {
+      if (!has_room()) folded.insert(folded.begin(), move->clause);
+      add(move);
+    }
+    for (StoryRow& row : rows_) {
+      if (hitch != nullptr && !folded.empty() && row.here->kind == hitch->told.kind)
+        row.here->sentence += text(" Before that, {}.", joined(folded, ", and "));
+    }
+  }
+
+  // A sentence after a space, if the fault has ended by the time of the result.
+  std::string recovery_from(const Intervention& fault) const {
+    for (std::size_t step = result_.here->step; step > fault.step(); --step) {
+      const sim::Action action = timeline_.action_before(step);
+      if (!narration::is_act_of_people(action) || !fault.has_step(fault_ended_by(timeline_, step)))
+        continue;
+      const Nanos length(timeline_.world_at(step).now() - timeline_.world_at(fault.step()).now());
+      const std::string when =
+          length < millis(1) ? "at once" : narration::time_text(length) + " later";
+      if (const auto* restart = get_if<sim::Restart>(&action))
+        return text(" n{} restarts {}.", restart->member, when);
+      return text(" The {} ends {}.",
+                  holds_alternative<sim::HealLink>(action) ? "partition" : "fault", when);
+    }
+    return {};
+  }
+
   // An event that this run lacks.
   void add_missing(const StoryRecord* event) {
     if (event != nullptr && has_room() && event->told.step != result_.there->step)
@@ -444,6 +487,7 @@ class StoryTeller {
                              !has_quorum(timeline_.world_at(fault.step()));
     if (ends_quorum && !row.is_shared && timeline_.world().member_count() > 1)
       row.here->sentence += text(" That leaves {}.", no_quorum_since(fault.step()));
+    row.here->sentence += recovery_from(fault);
     rows_.push_back(std::move(row));
   }
 
@@ -490,8 +534,8 @@ class StoryTeller {
       add_missing(first_of(there_, unshared(EventKind::Expired)));
       add_missing(failure_avoided());
       if (first_of(thread, unshared(EventKind::Disconnected)) == nullptr) {
-        add_missing(first_of(there_, [](const StoryRecord& one) {
-          return !one.is_shared && !one.blockers.empty();
+        add_missing(first_of(there_, [&](const StoryRecord& one) {
+          return !one.is_shared && !one.blockers.empty() && (one.is_of_subject || !got_.is_bad());
         }));
       }
       const bool needs_history =
@@ -507,7 +551,6 @@ class StoryTeller {
     add(last_of(thread, of_kind(EventKind::Stuck)));
     constexpr std::size_t kEnoughRows = 3;
     if (rows_.size() < kEnoughRows) add(first_of(thread, of_kind(EventKind::Sent)));
-    if (rows_.size() < kEnoughRows) add(last_of(here_, unshared(EventKind::Repair)));
     for (const StoryRecord& one : here_ | std::views::reverse) {
       if (rows_.size() + 1 < kEnoughRows && !one.is(EventKind::Fault)) add(&one);
     }

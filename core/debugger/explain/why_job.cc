@@ -80,12 +80,6 @@ std::optional<std::string> replay_obstacle(const sim::WorldConfig& config,
   return std::nullopt;
 }
 
-// Whether the outcome has a size, which a fault can change although the outcome stays.
-bool is_measured(const WhyOutcome& outcome) {
-  return holds_alternative<LockWaitOutcome>(outcome) ||
-         holds_alternative<LeaseAliveOutcome>(outcome);
-}
-
 // Whether a call, a watch or a program has simply done what it was asked to. requires: the question is about a result
 bool is_unremarkable(const WhyQuestion& question) {
   const result::ClientResult& got = get<ResultOutcome>(question.outcome).result;
@@ -131,9 +125,7 @@ struct WhyJob::Work {
   void move_first_violation(const FaultyExecution& faulty);
   void find_effect();
   void test_faults();
-  void measure_non_causes();
-  void time_non_causes();
-  void add_measured(Intervention fault, std::string test);
+  void time_fault(ComparedFault& fault);
   void begin_stories();
   void tell_stories();
   void test_commands();
@@ -271,11 +263,15 @@ void WhyJob::Work::complete(ResultOutcome& outcome) {
 
 void WhyJob::Work::list_interventions() {
   const bool is_of_result = result_in_question() != nullptr;
+  const ScenarioReplays* lines = is_of_result ? options.scenario.get() : nullptr;
+  // The lines are played again only for a question about the end, and only then can each be left out by itself.
   const std::vector<Intervention> all = interventions_of(
-      timeline, is_of_result ? end_of_question() : trials->goal().question.position);
+      timeline, is_of_result ? end_of_question() : trials->goal().question.position,
+      end_of_question() == branch_length(timeline) ? lines : nullptr);
   for (Intervention& one : with_series_merged(timeline, all, suspects())) {
-    if (one.is_fault && is_of_result && options.scenario)
-      one.line = options.scenario->line_of_fault(one.step()).value_or(LineOfFault());
+    if (one.is_fault && lines != nullptr &&
+        lines->line_of_fault(one.steps.front()) == lines->line_of_fault(one.step()))
+      one.line = lines->line_of_fault(one.step()).value_or(LineOfFault());
     // A line is left out as a whole.
     if (one.is_fault && !faults.empty() && !one.line.label.empty() &&
         one.line == faults.back().line) {
@@ -407,67 +403,30 @@ void WhyJob::Work::move_first_violation(const FaultyExecution& faulty) {
 }
 
 void WhyJob::Work::test_faults() {
-  if (result_in_question() != nullptr) {
-    findings.comparison = compare_faults(*trials, faults);
-    findings.faults = as_triggers(findings.comparison);
-    return;
+  findings.comparison = compare_faults(*trials, faults);
+  for (ComparedFault& one : findings.comparison.faults) {
+    if (one.role == FaultRole::Irrelevant) time_fault(one);
   }
-  findings.faults = search_triggers(*trials, faults, suspects());
-  if (trials->is_pending()) return;
-  if (is_measured(answer.question.outcome)) measure_non_causes();
-  if (can_come_late(answer.question.outcome)) time_non_causes();
-  std::ranges::sort(findings.faults.triggers, {},
-                    [](const TestedTrigger& one) { return one.what.step(); });
+  findings.faults = as_triggers(findings.comparison);
 }
 
-// A fault that the mechanics do not lead to gets a note in place of a link.
-void WhyJob::Work::add_measured(Intervention fault, std::string test) {
-  if (std::ranges::any_of(suspects(), [&](std::size_t step) { return fault.has_step(step); })) {
-    findings.faults.triggers.push_back({std::move(fault), std::move(test)});
-  } else {
-    findings.faults.notes.push_back(std::move(test));
-  }
-}
-
-// A fault that delays the outcome is a cause of the delay, although the outcome comes without it too.
-void WhyJob::Work::time_non_causes() {
+// A fault that moves the end of a lease or a key is a cause of that, although the end comes without it too.
+void WhyJob::Work::time_fault(ComparedFault& fault) {
   // Leaving out any fault can shift a timer of the lessor, which runs every 500 ms.
   constexpr Nanos kLeastShift = seconds(1);
-  TriggerFindings& found = findings.faults;
-  if (found.non_causes.empty()) return;
+  const WhyQuestion& question = answer.question;
+  OutcomeCheck& check = fault.without;
+  if (holds_alternative<LeaseAliveOutcome>(question.outcome) &&
+      check.clause != check_outcome(question, timeline.world_at(question.position)).clause)
+    fault.role = FaultRole::Needed;
+  if (!can_come_late(question.outcome) || check.since == Nanos(0)) return;
   const Nanos recorded = trials->result_of(unchanged_run()).since;
-  if (recorded == Nanos(0)) return;
-  for (Intervention& one : std::exchange(found.non_causes, {})) {
-    const OutcomeCheck check = trials->result_of({.omitted = one.steps});
-    const std::int64_t shift =
-        is_same(check) && check.since != Nanos(0) ? recorded - check.since : 0;
-    if (std::abs(shift) < kLeastShift.value()) {
-      found.non_causes.push_back(std::move(one));
-      continue;
-    }
-    std::string test = text("Without {}, {} about {} s {}.", one.name, check.clause,
-                            (std::abs(shift) + millis(500).value()) / seconds(1).value(),
-                            shift > 0 ? "earlier" : "later");
-    add_measured(std::move(one), std::move(test));
-  }
-}
-
-// A fault is cleared only if the size of the outcome is the same without it. Otherwise the answer says what changes.
-void WhyJob::Work::measure_non_causes() {
-  const std::string recorded =
-      check_outcome(answer.question, timeline.world_at(answer.question.position)).clause;
-  TriggerFindings& found = findings.faults;
-  for (Intervention& one : std::exchange(found.non_causes, {})) {
-    const OutcomeCheck check = trials->result_of({.omitted = one.steps});
-    std::string test = text("Without {}, {}.", one.name, check.clause);
-    if (!is_same(check)) {
-      found.untested.push_back(std::move(one));
-    } else if (check.clause == recorded) {
-      found.non_causes.push_back(std::move(one));
-    } else {
-      add_measured(std::move(one), std::move(test));
-    }
-  }
+  const std::int64_t shift = recorded - check.since;
+  if (recorded == Nanos(0) || std::abs(shift) < kLeastShift.value()) return;
+  fault.role = FaultRole::Needed;
+  check.clause +=
+      text(" about {} s {}", (std::abs(shift) + millis(500).value()) / seconds(1).value(),
+           shift > 0 ? "earlier" : "later");
 }
 
 void WhyJob::Work::begin_stories() {
@@ -493,8 +452,11 @@ void WhyJob::Work::begin_stories() {
   for (const ComparedFault& one : causes | std::views::reverse) {
     if (one.role != FaultRole::Needed || settings.size() == kMaxStories) break;
     const RunChange change = change_without({one});
-    add(change, one.without,
-        counterfactual_without(one.what, trials->other_run(change), one.without.clause));
+    Counterfactual other =
+        counterfactual_without(one.what, trials->other_run(change), one.without.clause);
+    if (outcome.until != branch_length(timeline))
+      other.command = text("without {}", one.what.step());
+    add(change, one.without, std::move(other));
   }
   if (settings.empty()) return;
   const auto keys = keys_read_by(outcome.work, source->at_end().world());
@@ -541,8 +503,6 @@ void WhyJob::Work::test_commands() {
     });
   }
   findings.commands = test_each(*trials, tested);
-  // Without a command that prepares an outcome, another one that merely looks the same often takes its place.
-  findings.commands.non_causes.clear();
 }
 
 WhyJob::WhyJob(const sim::Timeline& timeline, WhyQuestion question, const WhyOptions& options)

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "explain/other_run_time.h"
 #include "explain/step_link.h"
 #include "gui/scene/why/answer_column.h"
 
@@ -30,14 +31,16 @@ Color color_of_other(const explain::StoryRow& row, bool is_table) {
   return is_table ? Color::Text : Color::Muted;
 }
 
-std::string own_sentence(const explain::StoryRow& row) {
-  if (!row.here) return "";
-  return (row.is_shared ? "In both runs: " : "") + row.here->sentence;
+std::string own_sentence(const explain::StoryRow& row, const std::string& other_time) {
+  if (!row.here || !row.is_shared) return row.here ? row.here->sentence : "";
+  return text("In both runs{}: {}",
+              other_time.empty() ? "" : text(" (the other at {})", other_time), row.here->sentence);
 }
 
 // Without a column of its own, the other run's event needs a label.
-std::string other_sentence(const explain::StoryRow& row, bool is_table) {
-  return (is_table ? "" : "Other run: ") + row.there->sentence;
+std::string other_sentence(const explain::StoryRow& row, const std::string& time, bool is_table) {
+  if (time.empty()) return (is_table ? "" : "Other run: ") + row.there->sentence;
+  return text("{} {}: {}", is_table ? "At" : "Other run at", time, row.there->sentence);
 }
 
 }  // namespace
@@ -91,7 +94,8 @@ void AnswerColumn::add_story_row(const explain::Story& story, std::size_t index)
   const std::string time = explain::time_in(story, event.time);
   picture_.text(Rect(0, y_, left - px(12), px(kWhyLine)), time, Color::Muted, Face::Dense,
                 Align::Right);
-  const std::string here = own_sentence(row);
+  const std::string other_time = explain::other_run_time(story, row);
+  const std::string here = own_sentence(row, other_time);
   const double whole =
       std::exchange(right_, is_table && !row.is_shared ? second_column() - px(kStoryGap) : right_);
   if (row.here) write(left, here, color_of(row), face);
@@ -102,7 +106,7 @@ void AnswerColumn::add_story_row(const explain::Story& story, std::size_t index)
   Rect cell;
   if (has_cell) {
     if (is_table) y_ = top + px(5);
-    cell = write(is_table ? second_column() : left, other_sentence(row, is_table),
+    cell = write(is_table ? second_column() : left, other_sentence(row, other_time, is_table),
                  color_of_other(row, is_table), face);
   }
   y_ = std::max(y_, own_bottom) + px(5);

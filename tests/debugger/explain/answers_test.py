@@ -76,6 +76,31 @@ class Causes(unittest.TestCase):
         reply = answer(scenario, "request")
         self.assertEqual(roles(reply), {"partition n1 for 8s": "needed"})
 
+    def test_the_command_of_a_question_in_the_past_ends_there(self):
+        scenario = f"{SETTLED}; partition n1 for 8s; put a 1 --endpoints=n1; mark failed; put b 1 --endpoints=n2; jump failed"
+        command = answer(scenario, "request")["stories"][0]["command"]
+        self.assertEqual(after(scenario, command, 'print [exists("a"), exists("b")]').splitlines()[-1], "[true, false]")
+
+    def test_two_partitions_in_a_row_are_two_faults(self):
+        scenario = "cluster 5; settle; partition n1; partition n2; put a 1 --endpoints=n1"
+        reply = answer(scenario, "request")
+        self.assertEqual(roles(reply), {"partition n1": "needed", "partition n2": "irrelevant"})
+        self.assertIn("partition n2", after(scenario, reply["stories"][0]["command"], "scenario"))
+
+    def test_two_partitions_in_a_row_are_not_named_after_one_line(self):
+        scenario = "cluster 5; settle; partition n1; partition n2; put a 1 --endpoints=n1; mark failed; run 1s; jump failed"
+        self.assertIn("Without the partition,", answer(scenario, "request")["answer"])
+
+    def test_substitutes_are_found_beside_a_needed_fault(self):
+        reply = answer(f"{SETTLED}; crash n1; partition n2; freeze n2; put a 1 --endpoints=n3", "request")
+        self.assertEqual(roles(reply), {"crash n1": "needed", "partition n2": "substitute", "freeze n2": "substitute"})
+        self.assertIn("It also took one of `partition n2` or `freeze n2`", reply["verdicts"][0])
+
+    def test_a_key_that_went_with_its_lease_has_the_story_of_the_renewals(self):
+        reply = answer(f"{LOST_LEASE}; partition c1 for 9s; run 12s", "key k")
+        self.assertRegex(reply["answer"], "^k was deleted with its lease.*could not reach n1")
+        self.assertEqual(roles(reply), {"partition c1 for 9s": "needed"})
+
 
 class FirstView(unittest.TestCase):
     def test_steps_and_lines_are_behind_a_flag(self):
@@ -140,6 +165,23 @@ class Stories(unittest.TestCase):
         self.assertRegex(said, r"That leaves no quorum until 5(\.\d+)? s\.")
         self.assertNotIn("which left no quorum", said)
 
+    def test_a_move_is_told_even_if_its_fault_is_no_cause(self):
+        scenario = f"{SETTLED}; put a 1; partition n3 for 1s; run 100ms; crash n1 for 4s; run 100ms; put a 2"
+        self.assertIn("c1 moves its request to n2", after(scenario, "why request"))
+
+    def test_a_full_story_tells_the_move_with_the_wait(self):
+        scenario = f"{SETTLED}; {LEASE}; partition n3 for 4s; run 1500ms; crash n1 for 8s; run 13500ms; get k"
+        wait = next(row for row in self.rows(scenario, "request") if row["kind"] == "stuck")
+        self.assertIn("c1 moved to n2", wait["sentence"])
+
+    def test_the_other_run_has_its_own_times(self):
+        said = after(f"{SETTLED}; partition n1; put a 1 --endpoints=n1", "why request")
+        self.assertRegex(said, r"6\.0 s  The put fails.*\n +Other run at 1\.0 s: The put succeeds")
+
+    def test_a_watch_that_has_resumed_does_not_blame_its_connection(self):
+        scenario = "cluster 1; settle; watch b; put b 1; put b 2; wipe n1; restart n1; run 4s; put b 3; settle"
+        self.assertNotIn("lost its connection", answer(scenario, "w1")["answer"])
+
 
 class Remedies(unittest.TestCase):
     def helpful(self, scenario, question):
@@ -152,6 +194,9 @@ class Remedies(unittest.TestCase):
     def test_a_longer_ttl_helps_if_a_later_renewal_succeeds(self):
         scenario = "cluster 1; settle; lease grant 8; put k v --lease=L1; run 10s; lease keep-alive L1 --once"
         self.assertEqual(self.helpful(scenario, "key k"), ["lease-ttl"])
+
+    def test_a_lock_is_not_taken_from_a_holder_that_is_alive(self):
+        self.assertEqual(self.helpful(f"{Stories.LOCKS}; run 12s", "B"), [])
 
     def test_the_replay_of_a_retry_says_that_it_succeeds(self):
         scenario = f"{SETTLED}; partition n1 for 6s; put a 1 --endpoints=n1; run 3s"

@@ -154,7 +154,8 @@ class Chain(unittest.TestCase):
             self.assertRegex(why(stage + rest, "w1")["answer"], "its login failed.*user delete svc")
 
     def test_a_fault_that_has_ended_is_dated(self):
-        self.assertRegex(in_detail(why(NO_QUORUM, "w1")), r"are down\. That was the state at step \d+; the fault ended")
+        stage = f"{START} ; hold n2->n3 ; put a 1 --endpoints=n2 ; release ; run 1s"
+        self.assertRegex(in_detail(why(stage, "r1")), r"are held\. That was the state at step \d+; the fault ended")
 
     def test_a_failed_campaign_leads_to_the_crash_of_its_endpoint(self):
         stage = (
@@ -162,7 +163,7 @@ class Chain(unittest.TestCase):
             " ; repeat 5 put other % --endpoints=n2 ; compact 8 --endpoints=n2 ; run 1s ; crash n1 ; restart n1 ; run 4s"
         )
         answer = why(stage, "B")
-        self.assertIn("resumed", in_detail(answer))
+        self.assertIn("resumed", [row["here"]["kind"] for row in answer["stories"][0]["rows"] if row["here"]])
         self.assertEqual([one["question"] for one in answer["what_if"]], ["What if n1 hadn't crashed?"])
 
     def test_a_lease_says_that_its_client_gave_up(self):

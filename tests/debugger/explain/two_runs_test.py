@@ -209,6 +209,26 @@ def wrong_roles(answer: Json, run: Run, others: dict[tuple[str, ...], Run], tall
     return problems
 
 
+def omissions(events: list[Json], run: Run, tally: Counter[str]) -> list[str]:
+    """A fault's row must say when it ended, and a wait at another member than the first needs the client's move."""
+    problems = []
+    for event in events:
+        member, sentence = f"n{event['member']}", event["sentence"]
+        if event["kind"] == "fault":
+            repair = f"restart {member}" if "crashes" in sentence else f"(heal|mend) .*{member}"
+            ends = [one for one in run.steps[event["step"] : events[-1]["step"] + 1] if re.match(repair, one["action"])]
+            told = re.search(r"(?:restarts|ends) ([\d.]+) (m?s) later", sentence)
+            length = float(told[1]) * (1e6 if told[2] == "ms" else 1e9) if told else 0
+            tally["recoveries"] += bool(ends)
+            if abs((ends[-1]["time"] - event["time"] if ends else 0) - length) > 1e8:
+                problems.append(f"{event} ends at {ends[-1:]}")
+        if event["kind"] == "stuck" and member != "n1":
+            tally["waits after a move"] += 1
+            if not any(re.search(f"move[sd] .*to {member}", one["sentence"]) for one in events):
+                problems.append(f"the story lacks the move before {event}")
+    return problems
+
+
 def wrong_stories(answer: Json, run: Run, others: dict[tuple[str, ...], Run], tally: Counter[str]) -> list[str]:
     problems = [] if answer["stories"] else ["it has no story"]
     for story in answer["stories"]:
@@ -220,7 +240,8 @@ def wrong_stories(answer: Json, run: Run, others: dict[tuple[str, ...], Run], ta
             problems.append(f"a story has {len(rows)} rows")
         if not any(row["here"] and row["here"]["kind"] == "fault" and not row["shared"] for row in rows):
             problems.append("a story lacks its fault")
-        problems += false_events([row["here"] for row in rows if row["here"]], run, tally)
+        own = [row["here"] for row in rows if row["here"]]
+        problems += false_events(own, run, tally) + omissions(own, run, tally)
         problems += false_events([row["there"] for row in rows if row["there"]], others[left_out], tally)
     return problems
 

@@ -59,6 +59,20 @@ TEST(Triggers, TwoFaultsThatAreEachEnoughAreBothNamed) {
                                      HasSubstr("only without both, the put succeeds.")));
 }
 
+TEST(Triggers, AFaultThatHasEndedIsFoundByTheReplays) {
+  const auto cause_of = [](std::string_view lines, std::string_view topic, std::string_view flags) {
+    return ExplainedRun(lines, flags).why(topic).sentence;
+  };
+
+  EXPECT_THAT(cause_of("partition n2\nrun 5s\nheal\nrun 5s", "leader", "--as v3.4"),
+              HasSubstr("Without the partition, n1 stays the leader."));
+  EXPECT_THAT(cause_of("put a 1\nwipe n2\nrestart n2\nrun 1s", "n2", ""),
+              HasSubstr("Without the wiped disk of n2, n2 keeps running."));
+  EXPECT_THAT(cause_of("crash n3\nrepeat 15 put k% v\nrestart n3\nrun 2s", "snapshot",
+                       "--snapshot-count 5 --snapshot-catchup-entries 2"),
+              HasSubstr("Without the crash of n3, n3 needs no snapshot."));
+}
+
 TEST(FaultyLine, ARuleThatIsOffIsNamedWithItsValues) {
   ExplainedRun run("rule election_quorum off\npartition n1 | n2 | n3\nrun 10s");
 
@@ -194,14 +208,14 @@ TEST(Measures, AFileThatExceedsItsQuotaSaysSo) {
   EXPECT_THAT(ExplainedRun(puts).why("size").sentence, Not(HasSubstr("quota")));
 }
 
-TEST(LostLock, NamesTheNextHolderAndTheCutAndDoesNotTestTheGrant) {
+TEST(LostLock, NamesTheCutsAndDoesNotTestTheGrant) {
   ExplainedRun run(
       "as c1: lock job --ttl=3 --name first\nas c2: lock job --ttl=3 --name second\nrun 1s");
-  const std::size_t cut = run.step_of("cut c1<->n1");
-  run.run("cut c1<->n2\ncut c1<->n3\nuntil holds(second) within 20s");
+  run.run("cut c1<->n1\ncut c1<->n2");
+  const std::size_t cut = run.step_of("cut c1<->n3");
+  run.run("until holds(second) within 20s");
   const WhyAnswer answer = run.why("L1");
 
-  EXPECT_THAT(to_text(answer), HasSubstr("The lock job passed to c2's program second."));
   EXPECT_EQ(links_of(answer, LinkRole::Trigger).at(0).step, cut);
   EXPECT_EQ(links_of(answer, LinkRole::Setup).at(0).test, "");
 }

@@ -66,6 +66,16 @@ TEST_F(WhyAboutABug, ALinkMovesTheWholeWindowAndEscapeBringsTheLayoutBack) {
   EXPECT_TRUE(shows(u"messages"_s));
 }
 
+TEST_F(WhyAboutABug, EscapeStopsTheReplays) {
+  session_.explainer().apply("why words key k1");
+  session_.explainer().advance();
+  ASSERT_TRUE(session_.explainer().has_work());
+
+  EXPECT_TRUE(shell_.leave_overlay());
+
+  EXPECT_FALSE(session_.explainer().has_work());
+}
+
 TEST_F(WhyAboutABug, TheFieldAsksOnEnterAndNotWhileTheUserTypes) {
   const std::string question = session_.explainer().model().answer.question.text;
   QTest::keyClick(shell_.why(), Qt::Key_Slash);

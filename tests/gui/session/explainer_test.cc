@@ -329,6 +329,36 @@ TEST_F(WhyInTheWindow, TheStoryHasARowForEachEventAndLeadsIntoBothRuns) {
   EXPECT_THAT(shown("compare"), ContainsRegex("partition[^\n]*: [^\n]*v9[^\n]*succeeds; differs"));
 }
 
+TEST_F(WhyInTheWindow, BothRunsHaveAColumnInTheLargeViewAndTheOtherHasItsOwnTime) {
+  time_out_a_put();
+  ask();
+  const scene::Picture picture = draw("why", {800, 550});
+  const auto place_of = [&](std::string_view words) {
+    const auto found = std::ranges::find_if(
+        picture.shapes, [&](const scene::Shape& one) { return one.text.starts_with(words); });
+    EXPECT_NE(found, picture.shapes.end()) << words;
+    return found == picture.shapes.end() ? scene::Rect() : found->at;
+  };
+
+  EXPECT_EQ(place_of("At ").top(), place_of("The put fails").top());
+  EXPECT_GT(place_of("At ").left(), 400);
+}
+
+TEST_F(WhyInTheWindow, TheOtherRunOfAQuestionInThePastReachesThatQuestion) {
+  time_out_a_put();
+  const std::size_t failed = on_.position();
+  on_.execute("run 1s");
+  on_.execute(text("jump {}", failed));
+  ask();
+  click("why", ": The put succeeds");
+  on_.execute(text("jump {}", why().model().answer.links.front().step));
+
+  why().apply("why switch");
+
+  EXPECT_THAT(on_.branch().name, ::testing::StartsWith("without-"));
+  EXPECT_TRUE(on_.execute("expect value(\"/registry/nodes/node-1\") == \"v9\""));
+}
+
 TEST_F(WhyInTheWindow, TheConsoleNamesTheFaultyLineOfAMuseumScript) {
   open_bug("19179");
   EXPECT_THAT(on_.output_of("why violation"), HasSubstr("Faulty line"));

@@ -93,17 +93,13 @@ std::string explain_wait(Inquiry& inquiry, const trace::TracedRequest& request,
     const std::size_t position = position_after(quarters);
     const trace::Obstacle obstacle =
         trace::waits_for(request, *wait.attempt, inquiry.world_at(position), position);
-    if (obstacle.blockers.empty()) continue;
-    inquiry.add_repair(obstacle.blockers, position, wait.until);
-    return inquiry.blame(obstacle.blockers, position);
+    if (!obstacle.blockers.empty()) return inquiry.blame(obstacle.blockers, position);
   }
   const std::size_t middle = position_after(2);
   const std::vector<trace::Blocker> mild =
       mild_faults(inquiry.world_at(middle), request.client, wait);
   if (!mild.empty()) return inquiry.blame(mild, middle);
-  if (sim::leader_number(inquiry.world_at(middle)) != 0) return {};
-  explain_leader_change(inquiry, middle);
-  return "the cluster had no leader";
+  return sim::leader_number(inquiry.world_at(middle)) == 0 ? "the cluster had no leader" : "";
 }
 
 }  // namespace

@@ -32,26 +32,9 @@ std::string time_between(Inquiry& inquiry, std::size_t from, std::size_t until) 
 
 // -- an election
 
-// Why nobody won for several election timeouts. Empty if no fault stood in the way.
-std::string explain_long_vacancy(Inquiry& inquiry, const ElectionRecord& election) {
-  for (const std::int64_t tenths : {5, 20, 35}) {
-    const std::size_t position = inquiry.timeouts_before(election.won, tenths);
-    const trace::Obstacle obstacle = obstacle_to_any_quorum(inquiry.world_at(position));
-    if (obstacle.empty()) continue;
-    if (inquiry.add_repair(obstacle.blockers, position, election.won) == 0) continue;
-    return text("No election could succeed while {}, and n{} won after that.",
-                inquiry.blame(obstacle.blockers, position), election.winner.member);
-  }
-  return {};
-}
-
 std::string explain_race(Inquiry& inquiry, const ElectionRecord& election,
                          const Candidacy& winning) {
   add_campaign(inquiry, winning);
-  if (election.is_overdue) {
-    if (std::string vacancy = explain_long_vacancy(inquiry, election); !vacancy.empty())
-      return vacancy;
-  }
   const auto rival = std::ranges::find_if(election.campaigns, [&](const Candidacy& one) {
     return one.member != winning.member && one.member != election.previous.member &&
            one.step < winning.step;
@@ -317,17 +300,6 @@ std::string explain_stay(Inquiry& inquiry, std::uint32_t no, const ElectionRecor
 }
 
 }  // namespace
-
-std::string explain_leader_change(Inquiry& inquiry, std::size_t position) {
-  const KnownLeader last = last_leadership(inquiry, position);
-  if (last.member == 0) return {};
-  if (sim::leader_number(inquiry.world_at(position)) == 0) {
-    const std::uint32_t next = next_to_campaign(inquiry.world_at(position));
-    return next == 0 ? "" : explain_leader_loss(inquiry, last, next, 0, position).sentence;
-  }
-  const ElectionRecord election = find_election(inquiry, last.term);
-  return election.previous.member == 0 ? "" : explain_leader_loss(inquiry, election).sentence;
-}
 
 Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic) {
   const sim::World& world = inquiry.world();

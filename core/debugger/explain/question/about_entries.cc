@@ -102,24 +102,6 @@ std::optional<narration::EntrySpan> overwritten_in(const narration::StepScene& s
   return narration::taken_from(scene, *append).thrown_away;
 }
 
-// What kept the leader from committing the entry. It began with the append or a little later.
-std::string explain_stranding(Inquiry& inquiry, const EntryBirth& birth, std::size_t until,
-                              bool with_repair) {
-  for (const Nanos later : {Nanos(0), millis(2), millis(100), millis(1000)}) {
-    const Nanos time = inquiry.world_at(birth.step).now() + later.value();
-    const std::size_t position = std::clamp(inquiry.position_at(time), birth.step, until - 1);
-    const sim::World& world = inquiry.world_at(position);
-    trace::Obstacle obstacle = trace::process_obstacle(world, birth.leader);
-    if (obstacle.empty()) obstacle = trace::quorum_obstacle(world, birth.leader);
-    if (obstacle.empty())
-      obstacle = trace::lane_obstacle(world, birth.leader, {.kind = server::LaneKind::Raft});
-    if (obstacle.blockers.empty()) continue;
-    if (with_repair) inquiry.add_repair(obstacle.blockers, position, until);
-    return inquiry.blame(obstacle.blockers, position);
-  }
-  return {};
-}
-
 // A leadership that began while an entry was uncommitted.
 struct LaterLeader {
   std::size_t elected = 0;
@@ -376,13 +358,9 @@ class EntryInquiry {
   std::string name_;
 };
 
-}  // namespace
-
-std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index) {
-  const sim::Action action = inquiry.run().action_before(step);
-  const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
-  const auto lost = overwritten_in(scene);
-  if (!lost || index < lost->first || index > lost->last) return {};
+// Why a later leader's entries replaced this one. requires: the step has removed it from a log
+std::string explain_overwrite(Inquiry& inquiry, const narration::StepScene& scene, std::size_t step,
+                              Index index) {
   const raft::EntryId entry{scene.was->raft.log().term_or_zero(index), index};
   const EntryBirth birth = add_birth(inquiry, scene.was->raft.log().at(index), step - 1);
   const std::uint32_t successor = scene.message->from.no;
@@ -400,16 +378,12 @@ std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index) {
       "n{} became the leader of term {} without it, and a leader's log replaces its followers'.",
       successor, term.value());
   if (birth.step == 0) return rule;
-  // A chain has no room for both the repair and several elections.
-  const std::string cause = explain_stranding(inquiry, birth, step, leaders.size() < 2);
-  if (const std::string spread = explain_lost_majority(inquiry, entry, leaders); !spread.empty()) {
-    return text("n{} appended {} as entry {}. {} {}", birth.leader, birth.what, index.value(),
-                spread, rule);
-  }
-  return text("n{} appended {} as entry {}{}. {}", birth.leader, birth.what, index.value(),
-              cause.empty() ? "" : ", but could not replicate it to a quorum, because " + cause,
-              rule);
+  const std::string spread = explain_lost_majority(inquiry, entry, leaders);
+  return text("n{} appended {} as entry {}. {}{}", birth.leader, birth.what, index.value(),
+              spread.empty() ? "" : spread + " ", rule);
 }
+
+}  // namespace
 
 bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step, Index named) {
   const sim::Action action = inquiry.run().action_before(step);
@@ -427,7 +401,7 @@ bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step, Index named) {
   inquiry.expect(
       EntryUncommittedOutcome{index, description, count_committed(scene.after, index, description)},
       millis(300));
-  inquiry.conclude(explain_overwrite(inquiry, step, index), LinkRole::Outcome, step, "",
+  inquiry.conclude(explain_overwrite(inquiry, scene, step, index), LinkRole::Outcome, step, "",
                    {"raft-logs", scene.member});
   return true;
 }

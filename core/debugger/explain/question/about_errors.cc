@@ -1,4 +1,4 @@
-// Follows the values in the check that refused a request to the command, fault, timer or setting that produced them.
+// Follows the values in the check that refused a request to the command, timer or setting that produced them.
 // trace/error_causes.cc words the check itself.
 #include <algorithm>
 #include <array>
@@ -87,17 +87,11 @@ std::string origin_of_compacted(Inquiry& inquiry, const Refusal& refusal) {
 
 std::string origin_of_future_revision(Inquiry& inquiry, const Refusal& refusal) {
   const trace::Decision& d = refusal.decision;
-  if (sim::find_furthest(d.world)->store.current_revision() > d.run().store.current_revision()) {
-    const std::string lag = explain_lag(inquiry, d.member, refusal.before());
-    return refusal.with(
-        text("n{} was behind the cluster{}.", d.member, lag.empty() ? "" : ": " + lag));
-  }
-  if (!d.world.recovery() || d.world.recovery()->forced_member != 0) return refusal.cause;
-  inquiry.add_faults(
-      {{.kind = trace::Blocker::Kind::LostDisk, .at = server::member_address(d.member)}},
-      refusal.before());
+  if (sim::find_furthest(d.world)->store.current_revision() <= d.run().store.current_revision())
+    return refusal.cause;
+  const std::string lag = explain_lag(inquiry, d.member, refusal.before());
   return refusal.with(
-      "The cluster was restored from a snapshot, and counts on from the snapshot's revision.");
+      text("n{} was behind the cluster{}.", d.member, lag.empty() ? "" : ": " + lag));
 }
 
 // What fills the file, unless most of the quota is free. Then the request's own size is the reason.
@@ -181,22 +175,6 @@ std::string origin_of_no_space(Inquiry& inquiry, const Refusal& refusal) {
   return fact + " " + explain_lack_of_room(inquiry, no, refusal.before());
 }
 
-std::string origin_of_corruption(Inquiry& inquiry, const Refusal& refusal) {
-  const trace::Decision& d = refusal.decision;
-  std::vector<trace::Blocker> damaged;
-  for (std::uint32_t no = 1; no <= d.world.member_count(); ++no) {
-    if (d.world.member(no).faults().is_damaged)
-      damaged.push_back({.kind = trace::Blocker::Kind::LostDisk, .at = server::member_address(no)});
-  }
-  inquiry.add_faults(damaged, refusal.before());
-  inquiry.add_narrated(
-      LinkRole::Spread,
-      origin_of_state(inquiry, refusal.before(), [](const server::VolatileState& memory) {
-        return memory.alarms.any(rpc::AlarmType::Corrupt);
-      }).step);
-  return refusal.cause;
-}
-
 std::string origin_of_missing_lease(Inquiry& inquiry, const Refusal& refusal) {
   const LeaseId id = refusal.decision.failed_lease();
   const server::VolatileState* memory = sim::find_furthest(inquiry.world());
@@ -240,22 +218,11 @@ std::string origin_of_invalid_token(Inquiry& inquiry, const Refusal& refusal) {
     const WriteOrigin origin = origin_of_step(inquiry, step);
     add_request_link(inquiry, origin, LinkRole::Trigger);
     if (origin.request) return refusal.with(text("{} did that.", origin_text(inquiry, origin)));
-  } else if (kind == Kind::Restarted) {
-    inquiry.add_faults(
-        {{.kind = trace::Blocker::Kind::Down, .at = server::member_address(d.member)}}, step);
   } else if (kind == Kind::Expired) {
     inquiry.add(LinkRole::Spread, step,
                 text("n{} drops the auth token, which has not been used for {} s.", d.member,
                      d.run().auth.rules().token_ttl),
                 {"auth", d.member});
-  }
-  if (d.run().auth.rules().jwt && d.world.member(d.member).faults().wall_offset > Nanos(0)) {
-    inquiry.add_narrated(LinkRole::Trigger,
-                         trace::last_action(inquiry.run(), d.step, [&](const sim::Action& action) {
-                           const auto* fault = get_if<sim::MemberFault>(&action);
-                           return fault != nullptr && fault->member == d.member &&
-                                  holds_alternative<sim::SetWallClock>(fault->what);
-                         }));
   }
   if (d.run().auth.enabled() && d.run().auth.rules().jwt && !refusal.request.is_watch)
     return text("{} {}", refusal.cause, kJwtLifetime);
@@ -391,15 +358,8 @@ std::vector<trace::Blocker> absent_voters(const sim::World& world, std::uint32_t
 
 std::string origin_of_unhealthy(Inquiry& inquiry, const Refusal& refusal) {
   const trace::Decision& d = refusal.decision;
-  for (std::int64_t ago = 0; ago <= 5; ++ago) {
-    const std::size_t position =
-        std::min(refusal.before(), inquiry.position_at(d.world.now() - seconds(ago).value()));
-    const std::vector<trace::Blocker> absent = absent_voters(inquiry.world_at(position), d.member);
-    if (absent.empty()) continue;
-    inquiry.add_repair(absent, position, refusal.before());
-    return refusal.with(
-        text("{}{}.", ago == 0 ? "" : "Within that time, ", inquiry.blame(absent, position)));
-  }
+  const std::vector<trace::Blocker> absent = absent_voters(d.world, d.member);
+  if (!absent.empty()) return refusal.with(inquiry.blame(absent, refusal.before()) + ".");
   return refusal.with(
       d.world.now() < seconds(5) ? "The cluster had been running for less than that." : "");
 }
@@ -469,13 +429,8 @@ std::string origin_of_removal(Inquiry& inquiry, const Refusal& refusal) {
 
 // -- Raft
 
-std::string origin_of_leader_change(Inquiry& inquiry, const Refusal& refusal) {
-  return refusal.with(explain_leader_change(inquiry, refusal.before()));
-}
-
 std::string origin_of_dropped_proposal(Inquiry& inquiry, const Refusal& refusal) {
-  if (refusal.decision.failed_guard("transferee") == nullptr)
-    return origin_of_leader_change(inquiry, refusal);
+  if (refusal.decision.failed_guard("transferee") == nullptr) return refusal.cause;
   const FoundCall move = last_call(refusal.decision.world, [](const client::Call& call) {
     return trace::message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(call.request) !=
            nullptr;
@@ -484,25 +439,16 @@ std::string origin_of_dropped_proposal(Inquiry& inquiry, const Refusal& refusal)
   return refusal.cause;
 }
 
-std::string origin_of_apply_gap(Inquiry& inquiry, const Refusal& refusal) {
-  const trace::Decision& d = refusal.decision;
-  const trace::Obstacle obstacle =
-      trace::lane_obstacle(d.world, d.member, {.kind = server::LaneKind::Apply});
-  return refusal.with(
-      obstacle.blockers.empty() ? "" : inquiry.blame(obstacle.blockers, refusal.before()) + ".");
-}
-
 struct ErrorOrigin {
   Errc code;
   std::string (*explain)(Inquiry&, const Refusal&);
 };
 
-// The other errors follow from the request alone.
+// The other errors follow from the request alone, or from a fault that the replays find.
 constexpr auto kErrorOrigins = std::to_array<ErrorOrigin>({
     {Errc::Compacted, origin_of_compacted},
     {Errc::FutureRev, origin_of_future_revision},
     {Errc::NoSpace, origin_of_no_space},
-    {Errc::CorruptCluster, origin_of_corruption},
     {Errc::LeaseNotFound, origin_of_missing_lease},
     {Errc::AuthOldRevision, origin_of_auth_revision},
     {Errc::InvalidAuthToken, origin_of_invalid_token},
@@ -519,9 +465,7 @@ constexpr auto kErrorOrigins = std::to_array<ErrorOrigin>({
     {Errc::MemberExists, origin_of_taken_url},
     {Errc::PeerUrlExists, origin_of_taken_url},
     {Errc::MemberNotFound, origin_of_removal},
-    {Errc::LeaderChanged, origin_of_leader_change},
     {Errc::ProposalDropped, origin_of_dropped_proposal},
-    {Errc::TooManyRequests, origin_of_apply_gap},
 });
 
 }  // namespace

@@ -25,13 +25,7 @@ bool lacks_prefix(const client::Watch& watch, const Blob& key) {
          key.view().starts_with(watch.request.key.view());
 }
 
-std::string explain_reused_revision(Inquiry& inquiry, const client::Watch& watch,
-                                    std::int64_t revision) {
-  const std::optional<sim::Recovery>& recovery = inquiry.world().recovery();
-  inquiry.add_narrated(LinkRole::Trigger,
-                       inquiry.since(inquiry.position(), [&](const sim::World& then) {
-                         return then.recovery() == recovery;
-                       }));
+std::string reused_revision_sentence(const client::Watch& watch, std::int64_t revision) {
   return text(
       "The cluster was rebuilt from older data, so this change made revision {} again. The watch "
       "resumed on n{} at a later revision.",
@@ -72,8 +66,7 @@ std::string WatchInquiry::explain_unblocked(const mvccpb::Event& event,
   const server::VolatileState& memory = inquiry_.world().member(watch_.via).running();
   const std::int64_t revision = event.kv.mod_revision;
   if (one->start_revision > revision) {
-    return inquiry_.world().recovery() ? explain_reused_revision(inquiry_, watch_, revision)
-                                       : state_text;
+    return inquiry_.world().recovery() ? reused_revision_sentence(watch_, revision) : state_text;
   }
   if (memory.store.current_revision() < revision) {
     const std::string lag = explain_lag(inquiry_, watch_.via, inquiry_.position());
@@ -120,43 +113,21 @@ bool WatchInquiry::answer_late(const mvccpb::Event& event) {
   const Nanos began = inquiry_.world_at(applied).now();
   const Nanos took(inquiry_.world_at(received).now() - began);
   if (took < millis(100)) return false;
-  // A fault may be in force during only a part of the delay.
-  const std::size_t cursor = inquiry_.position();
-  std::size_t blocked = 0;
-  trace::Obstacle found;
-  for (const std::int64_t eighths : {4, 1, 0, 7}) {
-    blocked = inquiry_.position_at(began + took.value() * eighths / 8);
-    const client::Watch* then = find_watch(inquiry_.world_at(blocked), topic_.client, topic_.watch);
-    if (then == nullptr) return false;
-    inquiry_.move_to(blocked);
-    found = WatchInquiry(inquiry_, topic_, *then).state();
-    inquiry_.move_to(cursor);
-    if (!found.blockers.empty()) break;
-  }
-  if (found.blockers.empty()) return false;
   const std::string time = narration::time_text(took);
   inquiry_.ask(text("Why did {} reach {} only after {}?", change_text(event), name_, time), about_);
   add_creation();
   add_write(event);
-  inquiry_.add_repair(found.blockers, blocked, received);
   const std::string summary = event_summary(event);
   const client::Watch& last =
       *find_watch(inquiry_.world_at(received - 1), topic_.client, topic_.watch);
-  // The delay ends when the member has both the revision and the watcher.
-  const std::size_t caught_up =
-      inquiry_.since_on(last.via, received, [&](const server::VolatileState& memory) {
-        return memory.store.current_revision() >= event.kv.mod_revision &&
-               memory.stream_numbers.contains(
-                   std::pair(server::client_address(topic_.client), last.stream));
-      });
-  if (caught_up > blocked) inquiry_.add_narrated(LinkRole::Spread, caught_up);
   inquiry_.expect(EventLateOutcome{.key = std::string(event.kv.key.view()),
                                    .summary = summary,
                                    .received = count_received(last, event.kv.key, summary)},
                   millis(-20));
-  inquiry_.conclude(
-      text("The event was late, because {}.", inquiry_.blame(found.blockers, blocked)),
-      LinkRole::Outcome, received - 1, text("{} gets the event in the next step.", name_), view());
+  inquiry_.conclude(text("{} got revision {} only {} after a member first had it.", name_,
+                         event.kv.mod_revision, time),
+                    LinkRole::Outcome, received - 1,
+                    text("{} gets the event in the next step.", name_), view());
   return true;
 }
 
@@ -269,9 +240,8 @@ bool WatchInquiry::answer_unwanted(const Blob& key) {
   const bool is_reused = watch_.resumed > 0 && is_watched(watch_, meant->kv.key) &&
                          meant->kv.mod_revision < start && watch_.request.start_revision == 0 &&
                          inquiry_.world_at(origin.step).recovery();
-  std::string sentence = is_reused
-                             ? explain_reused_revision(inquiry_, watch_, meant->kv.mod_revision)
-                             : explain_unwanted(*meant);
+  std::string sentence = is_reused ? reused_revision_sentence(watch_, meant->kv.mod_revision)
+                                   : explain_unwanted(*meant);
   // The user may as well be waiting for that key to expire.
   const server::VolatileState* memory = sim::find_furthest(inquiry_.world());
   const LeaseId lease = memory == nullptr ? LeaseId() : memory->lessor.lease_of(meant->kv.key);

@@ -95,10 +95,6 @@ std::string explain_undone_deletion(Inquiry& inquiry, const mvccpb::KeyValue& kv
            add_call_link(inquiry, deletion, LinkRole::Setup), shown_key(kv.key), kv.mod_revision);
   const std::optional<sim::Recovery>& recovery = inquiry.world().recovery();
   if (!recovery || recovery->time < *deletion.call->returned) return fact;
-  inquiry.add_narrated(LinkRole::Trigger,
-                       inquiry.since(inquiry.position(), [&](const sim::World& then) {
-                         return then.recovery() == recovery;
-                       }));
   return fact + " The cluster was rebuilt from data that is older than the deletion.";
 }
 
@@ -129,44 +125,26 @@ std::string explain_return(Inquiry& inquiry, const server::VolatileState& memory
               kv.lease == LeaseId(0) ? "" : " " + explain_lease(inquiry, kv.lease, kv.key));
 }
 
-// A write that its client saw refused can still be in a member's store. Empty if this one is not in this member's.
-std::string explain_late_effect(Inquiry& inquiry, std::uint32_t member, const Blob& key,
-                                const FoundCall& write, const FollowedRequest& failed) {
-  const server::VolatileState* memory = sim::find_running(inquiry.world(), member);
-  const mvcc::KeyIndex* index = memory == nullptr ? nullptr : memory->store.index().find_key(key);
-  if (index == nullptr || is_unanswered(*write.call)) return {};
-  const std::size_t step =
-      inquiry.since_on(member, inquiry.position(), [&](const server::VolatileState& then) {
-        return then.store.current_revision() >= index->modified().main;
-      });
-  const WriteOrigin origin = origin_of_step(inquiry, step);
-  if (step < failed.request.last_step || origin.request != write.call->request) return {};
-  const sim::World& then = inquiry.world_at(failed.request.last_step);
-  if (member > then.member_count() ||
-      inquiry.world_at(step).member(member).restarts() == then.member(member).restarts())
-    return {};
-  add_call_link(inquiry, write, LinkRole::Setup);
-  inquiry.add(LinkRole::Spread, failed.request.last_step,
-              text("c{}'s request fails: {}.", write.client, failed.request.result),
-              {"request-trace"});
-  inquiry.add_narrated(LinkRole::Trigger, trace::last_stop(inquiry.run(), step));
-  inquiry.add(LinkRole::Spread, step,
-              text("n{} replays entry {} from its log, and this time applies it.", member,
-                   origin.entry.value()),
-              {"revisions", member});
-  return text(
-      R"("{}" failed with "{}", but stayed in the log. n{} applied it when it replayed its log after )"
-      "a restart, because what had refused it was gone by then.",
-      failed.request.text, failed.request.result, member);
-}
-
-std::string explain_failed_write(Inquiry& inquiry, std::uint32_t member, const Blob& key,
-                                 const FoundCall& write, const FollowedRequest& failed) {
-  const std::uint32_t count = inquiry.world().member_count();
-  for (std::uint32_t turn = 0; turn < count; ++turn) {
-    const std::uint32_t no = (member - 1 + turn) % count + 1;
-    if (std::string late = explain_late_effect(inquiry, no, key, write, failed); !late.empty())
-      return late;
+// A write that its client saw refused can still reach a store, when a member replays its log after a restart.
+std::string explain_failed_write(Inquiry& inquiry, const Blob& key, const FoundCall& write,
+                                 const FollowedRequest& failed) {
+  for (std::uint32_t no = 1; no <= inquiry.world().member_count(); ++no) {
+    const server::VolatileState* memory = sim::find_running(inquiry.world(), no);
+    const mvcc::KeyIndex* index = memory == nullptr ? nullptr : memory->store.index().find_key(key);
+    if (index == nullptr || is_unanswered(*write.call)) continue;
+    const std::size_t step =
+        inquiry.since_on(no, inquiry.position(), [&](const server::VolatileState& then) {
+          return then.store.current_revision() >= index->modified().main;
+        });
+    if (trace::last_stop(inquiry.run(), step) < failed.request.last_step ||
+        origin_of_step(inquiry, step).request != write.call->request)
+      continue;
+    add_call_link(inquiry, write, LinkRole::Setup);
+    inquiry.add_narrated(LinkRole::Spread, step);
+    return text(
+        R"("{}" failed with "{}", but stayed in the log. n{} applied it when it replayed its log after )"
+        "a restart, because what had refused it was gone by then.",
+        failed.request.text, failed.request.result, no);
   }
   return text("\"{}\" has not taken effect. {}", failed.request.text,
               explain_failure(inquiry, failed, false));
@@ -270,7 +248,7 @@ std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key,
   });
   const auto kv = key_on(memory, key, memory.store.current_revision());
   if (const auto failed = follow_failure(inquiry, write)) {
-    const std::string failure = explain_failed_write(inquiry, member, key, write, *failed);
+    const std::string failure = explain_failed_write(inquiry, key, write, *failed);
     // The failure alone would have left the older value.
     const bool was_deleted = !kv && memory.store.index().find_key(key) != nullptr;
     return was_deleted ? failure + " " + explain_absence(inquiry, member, key) : failure;
@@ -300,6 +278,11 @@ Result<void> ask_about_key(Inquiry& inquiry, const KeyTopic& topic) {
   inquiry.expect(
       KeyStateOutcome{.key = topic.key, .state = state, .member = topic.member, .is_absent = !kv},
       millis(100));
+  // The story of the program that failed to renew its lease is the key's too.
+  const WriteOrigin end =
+      kv || topic.member != 0 ? WriteOrigin() : origin_of_absence(inquiry, *member, key);
+  if (end.is_internal && revoked_lease(end) != LeaseId(0))
+    expect_result_of_renewer(inquiry, revoked_lease(end));
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
                    text("On n{}, {}.", *member, state), {"revisions", *member});
   return {};

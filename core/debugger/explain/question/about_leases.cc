@@ -3,7 +3,6 @@
 
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
-#include "explain/question/lock_wait.h"
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
 #include "explain/trace/lease_names.h"
@@ -20,17 +19,6 @@ bool any_has_lease(const sim::World& world, LeaseId id) {
   return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
     return memory->lessor.find(id) != nullptr;
   });
-}
-
-// A sentence after a space for each member that still has a lease that has ended.
-std::string explain_unapplied_end(const sim::World& world, LeaseId id) {
-  std::string out;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* memory = sim::find_running(world, no);
-    if (memory != nullptr && memory->lessor.find(id) != nullptr)
-      out += text(" n{} has not applied the revocation, and still has the lease.", no);
-  }
-  return out;
 }
 
 bool renews(const client::Call& call, LeaseId id) {
@@ -167,7 +155,6 @@ class LeaseInquiry {
 
   void add_start(const LeaseTimer& timer) {
     if (timer.start == LeaseTimer::Start::Grant) return;
-    if (timer.start == LeaseTimer::Start::Election) explain_leader_change(inquiry_, timer.started);
     inquiry_.add(
         LinkRole::Spread, timer.started,
         timer.start == LeaseTimer::Start::Renewal
@@ -176,94 +163,37 @@ class LeaseInquiry {
         {"leases", timer.member});
   }
 
-  // If the program has given the lease up for lack of a response, the last thing that went wrong before. Else null.
-  const client::Setback* last_setback(const client::Client& owner, std::uint64_t program) const {
-    using client::ClientDecision;
-    const client::Setback* last = nullptr;
-    for (const ClientDecision& one : owner.decisions()) {
-      if (one.about.program != program || one.about.lease != id_) continue;
-      if (one.kind == ClientDecision::Kind::Waits) last = &one.reason;
-      if (one.to != 0) last = nullptr;  // it has a stream again
-      if (one.kind != ClientDecision::Kind::GaveUpLease) continue;
-      if (one.reason.kind != client::Setback::Kind::NoResponse) return nullptr;
-      return last != nullptr ? last : &one.reason;
-    }
-    return nullptr;
-  }
-
-  // Whether the program ended by itself because it could not renew. Its end is then an effect, not the cause.
-  bool has_given_up(const client::Client& owner, std::uint64_t number, std::size_t position) {
+  // Why a program that should renew the lease does not. Empty if it still tries to.
+  std::string explain_idle_program(std::uint32_t no, std::uint64_t number, std::size_t position) {
+    const client::Client& owner = *sim::find_client(inquiry_.world_at(position), no);
     const client::Program& program = *owner.programs().find(number);
-    if (!program.over) return false;
-    if (last_setback(owner, number) != nullptr) return true;
-    bool has_failed = false;
-    for (const auto& [no, call] : owner.calls()) {
-      if (call.program == number && renews(call, id_))
-        has_failed = !call.answer || call.answer->error.has_value();
+    const std::string name = text("c{}'s program {}", no, program.name);
+    if (program.paused) return text("{}, which renews it, was paused.", name);
+    for (const client::ClientDecision& one : owner.decisions()) {
+      if (one.about.program == number && one.kind == client::ClientDecision::Kind::GaveUpLease)
+        return text("{} had given up renewing it.", name);
     }
-    const auto cancels = [&](const sim::Action& action) {
-      const auto* cancel = sim::submitted<client::CancelWatch>(action);
-      return cancel != nullptr && cancel->name == program.name;
-    };
-    return has_failed && trace::last_action(inquiry_.run(), position, cancels) == 0;
-  }
-
-  // What the command at `step`, if there is one, did to the program.
-  std::string_view interruption_of(const client::Program& program, std::size_t step) {
-    if (program.paused || step == 0) return "paused";
+    if (!program.over) return {};
+    const std::size_t step =
+        trace::last_action(inquiry_.run(), position, [&](const sim::Action& action) {
+          const auto* cancel = sim::submitted<client::CancelWatch>(action);
+          return cancel != nullptr && cancel->name == program.name;
+        });
+    if (step == 0) return {};
     const sim::Action action = inquiry_.run().action_before(step);
-    const auto* cancel = sim::submitted<client::CancelWatch>(action);
-    return cancel != nullptr && cancel->kills ? "killed" : "canceled";
-  }
-
-  // Why the program that renews the lease did not. Empty if there is none, or if it tried to.
-  std::string explain_idle_program(std::size_t position) {
-    for (const auto& [no, client] : inquiry_.world_at(position).clients()) {
-      for (const auto& [number, program] : client->programs()) {
-        if (!keeps_alive(program, id_) || !(program.paused || program.over)) continue;
-        if (has_given_up(*client, number, position)) continue;
-        const std::string& name = program.name;
-        const std::size_t step =
-            trace::last_action(inquiry_.run(), position, [&](const sim::Action& action) {
-              const auto* pause = sim::submitted<client::PauseWatch>(action);
-              const auto* cancel = sim::submitted<client::CancelWatch>(action);
-              return (pause != nullptr && pause->name == name) ||
-                     (cancel != nullptr && cancel->name == name);
-            });
-        const std::string_view interruption = interruption_of(program, step);
-        inquiry_.add(LinkRole::Trigger, step,
-                     text("c{}'s program {} is {}.", no, name, interruption), {"clients"});
-        return text("c{}'s program {}, which renews it, {}.", no, name,
-                    step == 0 && !program.paused ? "had ended" : text("was {}", interruption));
-      }
-    }
-    return {};
-  }
-
-  // The lease can outlast an outage that its client does not. Empty if no program had given up by `position`.
-  std::string explain_abandonment(std::size_t position) {
-    const FoundCall last = last_call(inquiry_.world_at(position),
-                                     [&](const client::Call& call) { return renews(call, id_); });
-    const client::Client* owner = sim::find_client(inquiry_.world_at(position), last.client);
-    if (!last || last.call->program == 0 || !has_given_up(*owner, last.call->program, position))
-      return {};
-    std::string cause;
-    const client::Setback* setback = last_setback(*owner, last.call->program);
-    // A stream that found no connection has no failed renewal to follow.
-    if (setback != nullptr && setback->kind != client::Setback::Kind::NoResponse) {
-      cause = client::to_text(*setback) + ".";
-    } else {
-      const auto followed =
-          follow_request(inquiry_, RequestTopic{last.client, last.number}, position);
-      if (!followed) return {};
-      cause = explain_failure(inquiry_, *followed, false);
-    }
-    return text(" c{}'s program {} had given up, because it could not renew in time: {}",
-                last.client, owner->programs().find(last.call->program)->name, cause);
+    const char* end = sim::submitted<client::CancelWatch>(action)->kills ? "killed" : "canceled";
+    inquiry_.add(LinkRole::Trigger, step, text("{} is {}.", name, end), {"clients"});
+    return text("{}, which renews it, was {}.", name, end);
   }
 
   std::string explain_missing_renewal(const LeaseTimer& timer, std::size_t expired) {
-    if (std::string idle = explain_idle_program(expired); !idle.empty()) return idle;
+    for (const auto& [no, client] : inquiry_.world_at(expired).clients()) {
+      for (const auto& [number, program] : client->programs()) {
+        std::string idle =
+            keeps_alive(program, id_) ? explain_idle_program(no, number, expired) : "";
+        if (!idle.empty()) return idle;
+      }
+    }
     const Nanos started = inquiry_.world_at(timer.started).now();
     const FoundCall lost = last_call(inquiry_.world_at(expired), [&](const client::Call& call) {
       return renews(call, id_) && (!call.returned || *call.returned > started);
@@ -273,26 +203,8 @@ class LeaseInquiry {
       return text("c{}'s keep-alive was answered, but n{} did not see it.", lost.client,
                   timer.member);
     }
-    if (!lost) return "No client sent a keep-alive in that time." + explain_abandonment(expired);
-    const auto followed = follow_request(inquiry_, RequestTopic{lost.client, lost.number}, expired);
-    if (!followed) return text("c{}'s keep-alive did not get through.", lost.client);
-    const trace::RequestTrace& trace = followed->trace;
-    const std::string failure = explain_failure(inquiry_, *followed, false);
-    if (trace.blockers.empty())
-      return text("c{}'s keep-alive had not succeeded: {}", lost.client, failure);
-    return text("c{}'s keep-alive did not get through, because {}.", lost.client,
-                trace::blockers_text(inquiry_.world_at(trace.blocked_at), trace.blockers,
-                                     trace::Tense::Past));
-  }
-
-  // A leader that was deposed without knowing it can be the first to find the expiry.
-  std::uint32_t finder_at(std::size_t step, std::uint32_t leader) {
-    const sim::World& world = inquiry_.world_at(step);
-    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-      const lease::Lease* lease = lease_on(world, no);
-      if (lease != nullptr && lease->expiry && lease->queued != lease->expiry) return no;
-    }
-    return leader;
+    return lost ? text("c{}'s keep-alive did not get through.", lost.client)
+                : "No client sent a keep-alive in that time.";
   }
 
   // A student's function may have set the expiry, so the time is also counted from the timer's start.
@@ -316,7 +228,9 @@ class LeaseInquiry {
     const lease::Lease& lease = *lease_on(inquiry_.world_at(expired), timer.member);
     const std::int64_t ttl = lease.ttl;
     add_start(timer);
-    const std::uint32_t finder = finder_at(proposed, timer.member);
+    // A leader that was deposed without knowing it can be the first to find the expiry.
+    const std::uint32_t finder =
+        proposed == 0 ? timer.member : origin_of_step(inquiry_, proposed).member;
     const bool is_mistaken = finder == timer.member && is_early(timer, lease, expired + 1);
     inquiry_.add_rule(
         proposed,
@@ -408,42 +322,16 @@ class LeaseInquiry {
   WriteOrigin end_;
 };
 
-// Who was next for the lock that ended with the lease, as a sentence after a space.
-std::string explain_next_holder(Inquiry& inquiry, LeaseId id, const WriteOrigin& end) {
-  const sim::World& before = inquiry.world_at(end.step - 1);
-  const server::VolatileState* memory = sim::find_running(before, end.member);
-  if (memory == nullptr) return {};
-  Contenders claims = contenders_for(before);
-  std::erase_if(claims, [&](const Contender& one) {
-    return !key_on(*memory, one.hold->key, memory->store.current_revision());
-  });
-  const auto lost =
-      std::ranges::find_if(claims, [&](const Contender& one) { return one.hold->lease == id; });
-  if (lost == claims.end() || lost->waits()) return {};
-  const Blob name = lost->hold->name;
-  std::erase_if(claims, [&](const Contender& one) {
-    return one.hold->name != name || one.hold->lease == id;
-  });
-  if (claims.empty()) return {};
-  const auto next = owner_of(inquiry.world(), claims.front().hold->key);
-  if (!next || !next->has_acquired()) return {};
-  return text(" The {} {} passed to {}.",
-              next->hold->kind == client::LockHold::Kind::Lock ? "lock" : "leadership of",
-              narration::shown_key(name), next->name());
-}
+}  // namespace
 
-// What becomes of a lease is part of the result of the program that renews it.
-void expect_result_of_renewer(Inquiry& inquiry, const LeaseTopic& topic) {
+void expect_result_of_renewer(Inquiry& inquiry, LeaseId id, std::string_view name) {
   for (const auto& [no, client] : inquiry.world().clients()) {
     for (const auto& [number, program] : client->programs()) {
-      if (keeps_alive(program, topic.id) &&
-          (topic.renewer.empty() || topic.renewer == program.name))
+      if (keeps_alive(program, id) && (name.empty() || name == program.name))
         return inquiry.expect_result(no, program);
     }
   }
 }
-
-}  // namespace
 
 std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id) {
   const FoundCall grant = grant_of(inquiry.world(), id);
@@ -485,11 +373,9 @@ Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic) {
     inquiry.correct_user(lease.exists() ? "The lease exists." : "The lease is gone.");
   if (!lease.exists()) {
     const bool has_expired = lease.end().is_internal;
-    sentence += explain_next_holder(inquiry, id, lease.end());
-    sentence += explain_unapplied_end(inquiry.world(), id);
     inquiry.ask(text("Why did {} {}?", about, has_expired ? "expire" : "end"), about);
     inquiry.expect(LeaseGoneOutcome{id, name}, has_expired ? Nanos(0) : millis(100));
-    if (has_expired) expect_result_of_renewer(inquiry, topic);
+    if (has_expired) expect_result_of_renewer(inquiry, id, topic.renewer);
     inquiry.conclude(sentence, has_expired ? LinkRole::Harm : LinkRole::Outcome, lease.end().step,
                      "", {"leases", lease.end().member});
     return {};
@@ -498,7 +384,7 @@ Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic) {
   if (const std::string raised = explain_raised_ttl(inquiry, id); !raised.empty())
     sentence += " " + raised;
   if (lease.is_overdue()) inquiry.expect(LeaseAliveOutcome{id, name}, millis(600));
-  if (!topic.renewer.empty()) expect_result_of_renewer(inquiry, topic);
+  if (!topic.renewer.empty()) expect_result_of_renewer(inquiry, id, topic.renewer);
   inquiry.conclude(sentence, LinkRole::Outcome, inquiry.position(),
                    text("Lease {} still exists.", lease.name()), {"leases"});
   return {};

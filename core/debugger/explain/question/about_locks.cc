@@ -8,7 +8,6 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/lock_wait.h"
 #include "explain/question/topics.h"
-#include "explain/question/watch_inquiry.h"
 #include "explain/question/write_origin.h"
 #include "explain/trace/lease_names.h"
 #include "explain/trace/watch_obstacles.h"
@@ -37,7 +36,7 @@ class LockInquiry {
     std::string sentence = explain_oldest(*oldest);
     if (has_waiter) {
       sentence += " " + explain_wait(*waiter);
-      expect_wait(*waiter, oldest->lease);
+      inquiry_.expect_result(waiter->client, *waiter->program);
     }
     for (const Contender& one : all) {
       if (one.believes() && one.program != owner->program)
@@ -176,6 +175,12 @@ class LockInquiry {
     }
     if (!owner->believes())
       return text("The oldest key under {}/ is that of {}.", name_, owner->name());
+    // A shorter TTL would only take the lock from a holder that is alive.
+    const FoundCall renewal = last_call(inquiry_.world(), [&](const client::Call& call) {
+      return lease_named_by(call.request) == kv.lease;
+    });
+    if (!owner->program->paused && renewal && !is_unanswered(*renewal.call))
+      inquiry_.note_cause(FoundCause::LiveHolder);
     return text(
         "{}{} has the oldest key under {}, and holds it until it unlocks or its lease ends. {}",
         owner->name(), owner->program->paused ? ", which is paused," : "", name_, stay);
@@ -214,15 +219,6 @@ class LockInquiry {
         .text;
   }
 
-  void expect_wait(const Contender& one, LeaseId holder) {
-    // In a shorter wait, not even the shortest TTL would have ended.
-    constexpr Nanos kLongWait = seconds(5);
-    const std::optional<LockWait> wait = one.wait();
-    const Nanos waited = wait ? wait->length(inquiry_.world().now()) : Nanos(0);
-    if (waited >= kLongWait)
-      inquiry_.expect(LockWaitOutcome{one.client, one.program->name, waited, holder});
-  }
-
   void answer_waiting(const Contender& one) {
     std::string sentence = explain_wait(one);
     const auto oldest = oldest_key();
@@ -241,26 +237,13 @@ class LockInquiry {
            !has_key(one);
   }
 
-  // The error is that of its watch, of its last call or of its session. The result begins with a space.
-  std::string explain_wait_error(const Contender& one) {
-    if (one.program->stopping) return {};
-    for (const auto& [number, watch] : one.owner->watches()) {
-      if (&watch != one.last_watch()) continue;
-      const WatchTopic topic{one.client, number};
-      const auto ended = follow_request(inquiry_, topic, inquiry_.position());
-      if (ended && ended->request.error)
-        return " " + WatchInquiry(inquiry_, topic, watch).explain_end(*ended);
-    }
-    return has_lost_key(one) ? " " + explain_loss(one.hold->key) : explain_last_call(one);
-  }
-
   std::string explain_exit(const Contender& one) {
     const client::Program& program = *one.program;
-    std::string out = text("{} {}.", one.name(), program.over ? "has ended" : "is unlocking");
-    if (!program.wait_error.empty()) {
-      return text("{} gave up waiting: {}.{}", one.name(), program.wait_error,
-                  explain_wait_error(one));
-    }
+    const std::string out =
+        program.wait_error.empty()
+            ? text("{} {}.", one.name(), program.over ? "has ended" : "is unlocking")
+            : text("{} gave up waiting: {}.", one.name(), program.wait_error);
+    if (program.stopping && !program.wait_error.empty()) return out;
     return out + (has_lost_key(one) ? " " + explain_loss(one.hold->key) : explain_last_call(one));
   }
 

@@ -65,7 +65,7 @@ void conclude_stop(Inquiry& inquiry, std::uint32_t no, std::size_t step) {
         text("n{} {}, and has not been restarted since.", no, explain_stop(inquiry, no, step)),
         LinkRole::Outcome, step, "", {"cluster", no});
   }
-  inquiry.add_origin_of_stop(no, step);
+  inquiry.add_removal(no, step);
   inquiry.expect(MemberDownOutcome{no});
   const auto orderly = std::ranges::find(kOrderlyExits, member.stop_reason(), &OrderlyExit::stop);
   if (orderly != kOrderlyExits.end() && invariants::has_exited(member)) {
@@ -105,25 +105,10 @@ void conclude_behind(Inquiry& inquiry, std::uint32_t no) {
 
 std::string explain_lag(Inquiry& inquiry, std::uint32_t member, std::size_t position) {
   const sim::World& world = inquiry.world_at(position);
-  const Index applied = world.member(member).running().applied;
-  trace::Obstacle obstacle =
+  const trace::Obstacle obstacle =
       trace::apply_obstacle(world, member, sim::find_furthest(world)->applied);
-  if (!obstacle.blockers.empty()) {
-    inquiry.add_faults(obstacle.blockers, position);
-    return obstacle.text;
-  }
-  // The fault has ended, so look at the step in which the member began to fall behind.
-  const std::size_t began = inquiry.since(position, [&](const sim::World& then) {
-    const server::VolatileState* furthest = sim::find_furthest(then);
-    return furthest != nullptr && furthest->applied > applied;
-  });
-  if (began == 0 || member > inquiry.world_at(began).member_count()) return obstacle.text;
-  const trace::Obstacle earlier =
-      trace::apply_obstacle(inquiry.world_at(began), member, applied + 1);
-  if (earlier.blockers.empty()) return obstacle.text;
-  inquiry.add_repair(earlier.blockers, began, position);
-  return text("it fell behind while {}, and has not caught up",
-              inquiry.blame(earlier.blockers, began));
+  inquiry.add_faults(obstacle.blockers, position);
+  return obstacle.text;
 }
 
 std::string explain_stop(Inquiry& inquiry, std::uint32_t no, std::size_t step) {

@@ -82,8 +82,20 @@ std::string explain_earlier_obstacle(Inquiry& inquiry, const TracedRequest& requ
       trace::waits_for(request, *attempt, inquiry.world_at(then), then);
   if (obstacle.blockers.empty()) return {};
   inquiry.add(LinkRole::Spread, then, obstacle.text, {"request-trace", attempt->member});
-  inquiry.add_repair(obstacle.blockers, then, until);
   return text("At that time, {}.", inquiry.blame(obstacle.blockers, then));
+}
+
+// A sentence after a space, if a fault that the trace tells in the present tense has ended by the cursor.
+std::string date_of_cause(Inquiry& inquiry, const trace::RequestTrace& trace) {
+  const std::size_t cursor = inquiry.run().position();
+  for (const trace::Blocker& blocker : trace.blockers) {
+    if (const std::size_t ended =
+            trace::step_ending(blocker, inquiry.run(), trace.blocked_at, cursor)) {
+      return text(" That was the state at step {}; the fault ended at step {}.", trace.blocked_at,
+                  ended);
+    }
+  }
+  return {};
 }
 
 // The furthest point that a write reached.
@@ -105,17 +117,6 @@ std::string explain_no_response(Inquiry& inquiry, const FollowedRequest& followe
   const std::size_t until =
       has_ended ? request.last_step : std::max(trace.blocked_at, request.first_step);
   const trace::RpcAttempt* attempt = request.attempt_at(until);
-  if (attempt != nullptr && trace.effect == trace::WriteEffect::Never) {
-    const trace::Milestone* lost = attempt->find(TraceStage::Overwritten, until);
-    const std::string overwrite =
-        lost == nullptr ? ""
-                        : explain_overwrite(inquiry, lost->step,
-                                            Index(static_cast<std::uint64_t>(lost->number)));
-    if (!overwrite.empty()) {
-      inquiry.add_narrated(LinkRole::Spread, lost->step);
-      return overwrite;
-    }
-  }
   inquiry.add_faults(trace.blockers, trace.blocked_at);
   add_progress(inquiry, request, until);
   std::string more =
@@ -218,10 +219,6 @@ std::string explain_read(Inquiry& inquiry, const FollowedRequest& followed,
   add_request_link(inquiry, origin_of_revision(inquiry, acknowledged_revision(*missed.call)));
   const std::optional<sim::Recovery>& recovery = inquiry.world().recovery();
   if (recovery && recovery->time >= *missed.call->returned && !range.serializable) {
-    inquiry.add_narrated(LinkRole::Trigger,
-                         inquiry.since(served->step, [&](const sim::World& then) {
-                           return then.recovery() == recovery;
-                         }));
     return recovery->forced_member == 0
                ? "The cluster was restored from a snapshot that is older than the last write."
                : text("The cluster was recreated from n{}, which did not have the last write.",
@@ -468,18 +465,6 @@ std::optional<FollowedRequest> follow_failure(Inquiry& inquiry, const FoundCall&
   auto out = follow_request(inquiry, RequestTopic{call.client, call.number}, inquiry.position());
   if (out && out->trace.effect == trace::WriteEffect::Taken) return std::nullopt;
   return out;
-}
-
-std::string date_of_cause(Inquiry& inquiry, const trace::RequestTrace& trace) {
-  const std::size_t cursor = inquiry.run().position();
-  for (const trace::Blocker& blocker : trace.blockers) {
-    if (const std::size_t ended =
-            trace::step_ending(blocker, inquiry.run(), trace.blocked_at, cursor)) {
-      return text(" That was the state at step {}; the fault ended at step {}.", trace.blocked_at,
-                  ended);
-    }
-  }
-  return {};
 }
 
 void add_sending(Inquiry& inquiry, const TracedRequest& request) {

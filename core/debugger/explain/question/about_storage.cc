@@ -195,14 +195,8 @@ void conclude_sent_snapshot(Inquiry& inquiry, std::size_t arrival) {
       dropped, text("After a snapshot, n{} drops entry {} from its log.", leader, needed.value()),
       {"raft-logs", leader});
   const sim::World& then = inquiry.world_at(dropped);
-  trace::Obstacle obstacle;
-  if (dropped != 0 && no <= then.member_count()) obstacle = trace::peer_obstacle(then, leader, no);
-  std::string cause;
-  if (!obstacle.blockers.empty()) {
-    inquiry.add_repair(obstacle.blockers, dropped, arrival);
-    cause = text(" It had fallen behind while {}.", inquiry.blame(obstacle.blockers, dropped));
-  }
-  if (no > then.member_count()) cause = text(" n{} had not joined by then.", no);
+  const std::string cause =
+      no > then.member_count() ? text(" n{} had not joined by then.", no) : "";
   inquiry.expect(SnapshotSentOutcome{no, snapshots_sent_to(inquiry.world_at(arrival), no) - 1});
   inquiry.conclude(
       text("n{} needed entry {}, which n{} had dropped from its log: it keeps only {} before its "

@@ -165,30 +165,13 @@ std::string WatchInquiry::explain_failed_login() {
   const auto failed =
       login && login.call->login_failed ? follow_failure(inquiry_, login) : std::nullopt;
   if (!failed) return {};
-  if (const auto followed = follow_request(inquiry_, topic_, failed->request.first_step))
-    add_reason_for_lag(followed->request);
   return text("c{} gave up {}: its login failed. {}", topic_.client, name_,
               explain_failure(inquiry_, *failed, false));
-}
-
-// A watcher needs old revisions after its client has stopped reading, or has lost its connection.
-void WatchInquiry::add_reason_for_lag(const trace::TracedRequest& request) {
-  for (const trace::RpcAttempt& attempt : request.attempts) {
-    for (const trace::Milestone& one : attempt.milestones) {
-      const bool is_pause = one.stage == trace::TraceStage::Paused && one.number == 1;
-      if (is_pause) inquiry_.add_narrated(LinkRole::Trigger, one.step);
-      if (one.stage == trace::TraceStage::Crashed) {
-        inquiry_.add_faults(
-            trace::process_obstacle(inquiry_.world_at(one.step), one.member).blockers, one.step);
-      }
-    }
-  }
 }
 
 std::string WatchInquiry::explain_end(const FollowedRequest& followed) {
   const trace::TracedRequest& request = followed.request;
   inquiry_.add_faults(followed.trace.blockers, followed.trace.blocked_at);
-  if (request.error && request.error->code == Errc::Compacted) add_reason_for_lag(request);
   if (!request.error) {
     inquiry_.add_narrated(
         LinkRole::Trigger,
@@ -198,7 +181,7 @@ std::string WatchInquiry::explain_end(const FollowedRequest& followed) {
         }));
   }
   if (const std::string login = explain_failed_login(); !login.empty()) return login;
-  return explain_refusal(inquiry_, followed) + date_of_cause(inquiry_, followed.trace);
+  return explain_refusal(inquiry_, followed);
 }
 
 void WatchInquiry::answer_canceled() {

@@ -251,7 +251,7 @@ void Inquiry::add_faults(const std::vector<trace::Blocker>& blockers, std::size_
         links_.back() = narrated(links_.back().role, cut);
         links_.back().sentence = cuts_sentence(world_at(cut), blockers);
       }
-      if (blocker.kind == trace::Blocker::Kind::Down) add_origin_of_stop(blocker.at.no, step);
+      if (blocker.kind == trace::Blocker::Kind::Down) add_removal(blocker.at.no, step);
     }
   }
   add_degraded_links(degraded, position);
@@ -262,45 +262,17 @@ std::string Inquiry::blame(const std::vector<trace::Blocker>& blockers, std::siz
   return trace::blockers_text(world_at(position), blockers, trace::Tense::Past);
 }
 
-std::size_t Inquiry::add_repair(const std::vector<trace::Blocker>& blockers, std::size_t position,
-                                std::size_t until) {
-  std::size_t step = 0;
-  for (const trace::Blocker& blocker : blockers)
-    step = std::max(step, trace::step_ending(blocker, run(), position, until));
-  add_narrated(LinkRole::Spread, step);
-  return step;
-}
-
-void Inquiry::add_origin_of_stop(std::uint32_t no, std::size_t step) {
+void Inquiry::add_removal(std::uint32_t no, std::size_t step) {
   const server::Member& member = world_at(step).member(no);
-  if (invariants::was_removed(member)) {
-    return add_command(*this, trace::last_action(run(), step, [&](const sim::Action& action) {
-      const auto* call = sim::submitted<client::BeginCall>(action);
-      const auto* remove =
-          call == nullptr
-              ? nullptr
-              : trace::message_in<rpc::MemberRemoveRequest, rpc::ClusterRequest>(call->request);
-      return remove != nullptr && remove->id == member.id();
-    }));
-  }
-  const bool has_panicked = member.status() == server::Status::Panicked;
-  if (has_panicked && (member.faults().is_damaged || member.installs() > 0)) {
-    return add_faults({{.kind = trace::Blocker::Kind::LostDisk, .at = server::member_address(no)}},
-                      step);
-  }
-  const bool is_shutdown = !narration::is_act_of_people(run().action_before(step)) &&
-                           !has_panicked &&
-                           world_at(step - 1).member(no).faults().stops_by.has_value();
-  const bool is_failpoint = member.stop_reason() == server::StopReason::Failpoint;
-  if (!is_shutdown && !is_failpoint && !member.faults().stopped_by_fault) return;
-  add_narrated(LinkRole::Trigger, trace::last_action(run(), step, [&](const sim::Action& action) {
-                 const auto* fault = get_if<sim::MemberFault>(&action);
-                 if (fault == nullptr || fault->member != no) return false;
-                 if (is_shutdown) return holds_alternative<sim::StopProcess>(fault->what);
-                 if (is_failpoint) return holds_alternative<sim::SetFailpoint>(fault->what);
-                 return holds_alternative<sim::FailDisk>(fault->what) ||
-                        holds_alternative<sim::LimitDisk>(fault->what);
-               }));
+  if (!invariants::was_removed(member)) return;
+  add_command(*this, trace::last_action(run(), step, [&](const sim::Action& action) {
+    const auto* call = sim::submitted<client::BeginCall>(action);
+    const auto* remove =
+        call == nullptr
+            ? nullptr
+            : trace::message_in<rpc::MemberRemoveRequest, rpc::ClusterRequest>(call->request);
+    return remove != nullptr && remove->id == member.id();
+  }));
 }
 
 void Inquiry::add_causes_of(std::size_t step) {

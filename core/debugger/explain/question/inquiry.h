@@ -1,5 +1,8 @@
 // Inquiry is the work on one question: it looks back through a private copy of the run, and collects the question's
 // words, its outcome and the links of its answer. topics.h lists the functions that fill one in.
+//
+// An answer names the faults that are in force at the moment that it describes. It does not search the past for others,
+// because the replays of WhyJob find those.
 //   units: a step is identified by the timeline position that it leads to; step 0 means "unknown"
 #pragma once
 
@@ -93,11 +96,8 @@ class Inquiry : public trace::RunPast {
   void add_faults(const std::vector<trace::Blocker>& blockers, std::size_t position);
   // The same, and returns the blockers as a clause in the past tense.
   std::string blame(const std::vector<trace::Blocker>& blockers, std::size_t position);
-  // Adds the last step up to `until` that ended one of those blockers, and returns it.
-  std::size_t add_repair(const std::vector<trace::Blocker>& blockers, std::size_t position,
-                         std::size_t until);
-  // Adds the command or fault that made the member stop in this step, unless that is the step itself.
-  void add_origin_of_stop(std::uint32_t member, std::size_t step);
+  // Adds the `member remove` of a member that has stopped in this step because of it.
+  void add_removal(std::uint32_t member, std::size_t step);
   // Adds the steps that led to this one, by the messages and lanes between them.
   void add_causes_of(std::size_t step);
   // Begins the short answer with this sentence, because the run has what the user missed in it.

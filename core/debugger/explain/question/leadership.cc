@@ -63,26 +63,11 @@ TermEnd find_term_end(Inquiry& inquiry, KnownLeader old, std::size_t until) {
   return {TermEnd::Kind::HigherTerm, step, scene.message->from.no, scene.raft_message->term};
 }
 
-struct PastBlockers {
-  std::vector<trace::Blocker> blockers = {};
-  std::size_t position = 0;
-};
-
-// A timeout fires some time after its cause, and the fault may have ended in between.
-template <class Finder>
-PastBlockers blockers_before(Inquiry& inquiry, std::size_t step, const Finder& find) {
-  for (const std::int64_t tenths : {0, 5, 9, 15}) {
-    const std::size_t position = inquiry.timeouts_before(step - 1, tenths);
-    std::vector<trace::Blocker> found = find(inquiry.world_at(position));
-    if (!found.empty()) return {std::move(found), position};
-  }
-  return {};
-}
-
 // A fault on the way back does not keep heartbeats from the member.
 std::vector<trace::Blocker> toward_member(const sim::World& world, std::uint32_t leader,
                                           std::uint32_t member) {
   using Kind = trace::Blocker::Kind;
+  if (std::max(leader, member) > world.member_count()) return {};
   std::vector<trace::Blocker> out = trace::heartbeat_obstacle(world, leader, member).blockers;
   const server::Address from = server::member_address(leader);
   const server::Address to = server::member_address(member);
@@ -94,30 +79,13 @@ std::vector<trace::Blocker> toward_member(const sim::World& world, std::uint32_t
   return trace::lane_obstacle(world, leader, {.kind = server::LaneKind::Raft}).blockers;
 }
 
-PastBlockers find_silence(Inquiry& inquiry, std::uint32_t leader, std::uint32_t member,
-                          std::size_t step) {
-  const auto exist = [&](const sim::World& world) {
-    return std::max(leader, member) <= world.member_count();
-  };
-  const PastBlockers out = blockers_before(inquiry, step, [&](const sim::World& world) {
-    return exist(world) ? toward_member(world, leader, member) : std::vector<trace::Blocker>();
-  });
-  const sim::World& world = inquiry.world_at(step - 1);
-  const sim::Clock* clock = world.clocks().find(member);
-  constexpr std::uint32_t kRacing = 5 * sim::kRightPace;
-  if (!out.blockers.empty() || clock == nullptr || clock->pace() < kRacing) return out;
-  return {{{.kind = trace::Blocker::Kind::SlowClock, .at = server::member_address(member)}},
-          step - 1};
-}
-
-bool is_of_kind(const PastBlockers& found, trace::Blocker::Kind kind) {
-  return !found.blockers.empty() && found.blockers.front().kind == kind;
-}
-
+// Empty unless a fault keeps the heartbeats away at this position.
 std::string explain_silence(Inquiry& inquiry, std::uint32_t old, std::uint32_t member,
-                            const PastBlockers& found) {
-  const std::string cause = inquiry.blame(found.blockers, found.position);
-  if (is_of_kind(found, trace::Blocker::Kind::SlowDisk))
+                            std::size_t position) {
+  const std::vector<trace::Blocker> found = toward_member(inquiry.world_at(position), old, member);
+  if (found.empty()) return {};
+  const std::string cause = inquiry.blame(found, position);
+  if (found.front().kind == trace::Blocker::Kind::SlowDisk)
     return text("The leader n{} sent no heartbeats while it waited for its disk: {}.", old, cause);
   return text("n{} stopped hearing from the leader n{}, because {}.", member, old, cause);
 }
@@ -132,7 +100,6 @@ std::string explain_deposal(Inquiry& inquiry, KnownLeader old, const TermEnd& en
                           end.higher.value(), no);
   inquiry.add_rule(end.step, seen, {"cluster", old.member},
                    inquiry.condition_at(end.step, {"compare_terms"}));
-  const std::string rule = "and any higher term deposes a leader.";
   if (raised == 0) return seen;
   const raft::Raft& raft = inquiry.world_at(raised).member(no).running().raft;
   const bool campaigns = raft.role() == raft::RoleName::Candidate;
@@ -141,35 +108,18 @@ std::string explain_deposal(Inquiry& inquiry, KnownLeader old, const TermEnd& en
                                end.higher.value())
                         : text("n{}'s term rises to {}.", no, end.higher.value()),
               {"cluster", no});
-  const std::string setting = raft.state().config.pre_vote ? "" : " Pre-vote is off.";
-  // The last campaign may have come after the fault had ended.
-  const std::size_t left =
-      inquiry.first_time(raised, trace::of_member(no, [&](const server::VolatileState& memory) {
-                           return memory.raft.term() > old.term;
-                         }));
-  const PastBlockers found = find_silence(inquiry, old.member, no, left == 0 ? raised : left);
-  if (found.blockers.empty()) {
-    return text("n{} raised its term to {} in an election, {}{}", no, end.higher.value(), rule,
-                setting);
-  }
-  const std::string cause = inquiry.blame(found.blockers, found.position);
-  if (inquiry.add_repair(found.blockers, found.position, end.step) != 0 &&
-      is_of_kind(found, trace::Blocker::Kind::CutLink))
-    return text("n{} came back from a partition with a higher term, {}{}", no, rule, setting);
-  return text("n{} raised its term while {}, {}{}", no, cause, rule, setting);
+  return text("n{} raised its term to {} in an election, and any higher term deposes a leader.{}",
+              no, end.higher.value(), raft.state().config.pre_vote ? "" : " Pre-vote is off.");
 }
 
 std::string explain_step_down(Inquiry& inquiry, std::uint32_t old, std::size_t step) {
   inquiry.add_rule(step, text("n{} has not heard from a quorum, and steps down.", old),
                    {"cluster", old}, inquiry.condition_at(step, {"on_check_quorum"}));
-  const PastBlockers found = blockers_before(inquiry, step, [&](const sim::World& world) {
-    return sim::find_running(world, old) == nullptr ? std::vector<trace::Blocker>()
-                                                    : trace::quorum_obstacle(world, old).blockers;
-  });
+  const trace::Obstacle found = trace::quorum_obstacle(inquiry.world_at(step - 1), old);
   const std::string fact = text(
       "The leader n{} stepped down, because it heard from no quorum for an election timeout", old);
   if (found.blockers.empty()) return fact + ".";
-  return text("{}: {}.", fact, inquiry.blame(found.blockers, found.position));
+  return text("{}: {}.", fact, inquiry.blame(found.blockers, step - 1));
 }
 
 std::string explain_transfer(Inquiry& inquiry, std::uint32_t old, const Candidacy& campaign) {
@@ -186,23 +136,8 @@ std::string explain_transfer(Inquiry& inquiry, std::uint32_t old, const Candidac
     add_call_link(inquiry, call, LinkRole::Trigger);
   } else if (world.member(old).faults().stops_by) {
     reason = ", because it was shutting down";
-    inquiry.add_narrated(
-        LinkRole::Trigger, inquiry.since(campaign.step, [&](const sim::World& then) {
-          return old <= then.member_count() && then.member(old).faults().stops_by.has_value();
-        }));
   }
   return text("n{} transferred its leadership to n{}{}.", old, campaign.member, reason);
-}
-
-// Nothing kept all of the heartbeats away, but a lossy link may have dropped enough of them.
-std::string explain_missed_heartbeats(Inquiry& inquiry, std::uint32_t old, std::uint32_t member,
-                                      std::size_t position) {
-  const std::string fact =
-      text("n{} had no heartbeat from the leader n{} for an election timeout", member, old);
-  std::vector<trace::Blocker> lossy = trace::degraded_links(
-      inquiry.world_at(position), server::member_address(old), server::member_address(member));
-  std::erase_if(lossy, [&](const trace::Blocker& one) { return one.at.no != old; });
-  return lossy.empty() ? fact + "." : text("{}, while {}.", fact, inquiry.blame(lossy, position));
 }
 
 }  // namespace
@@ -255,7 +190,6 @@ ElectionRecord find_election(Inquiry& inquiry, Term term) {
         return memory.raft.leader() == NodeId(0);
       }));
   const std::size_t recent = inquiry.timeouts_before(out.won, kTenthsSearched);
-  out.is_overdue = out.lost != 0 && out.lost < recent;
   out.campaigns = campaigns_between(
       inquiry, std::max(recent, inquiry.timeouts_before(out.lost, 10)), out.won, out.previous.term);
   return out;
@@ -279,15 +213,15 @@ LeaderLoss explain_leader_loss(Inquiry& inquiry, KnownLeader old, std::uint32_t 
         text("The leader n{} {}{}.", no, stop, member == no ? ", and restarted as a follower" : ""),
         end.step};
   }
-  const PastBlockers silence =
-      member == no ? PastBlockers() : find_silence(inquiry, no, member, lost);
-  if (!silence.blockers.empty()) return {explain_silence(inquiry, no, member, silence), end.step};
+  const std::string silence = member == no ? "" : explain_silence(inquiry, no, member, lost - 1);
+  if (!silence.empty()) return {silence, end.step};
   if (end.kind == Kind::NoQuorum) return {explain_step_down(inquiry, no, end.step), end.step};
   if (member == no)
     return {text("n{} lost its leadership of term {}.", no, old.term.value()), end.step};
   if (sim::find_running(inquiry.world_at(lost - 1), member) == nullptr)
     return {text("n{} started without a leader, and did not hear from n{}.", member, no), end.step};
-  return {explain_missed_heartbeats(inquiry, no, member, lost - 1), end.step};
+  return {text("n{} had no heartbeat from the leader n{} for an election timeout.", member, no),
+          end.step};
 }
 
 LeaderLoss explain_leader_loss(Inquiry& inquiry, const ElectionRecord& election) {

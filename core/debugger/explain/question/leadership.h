@@ -23,11 +23,9 @@ KnownLeader last_leadership(Inquiry& inquiry, std::size_t position);
 struct ElectionRecord {
   KnownLeader winner;
   KnownLeader previous;
-  std::size_t won = 0;   // the step
-  std::size_t lost = 0;  // the step since which the winner had no leader
-  bool is_overdue =
-      false;  // that was several election timeouts ago, and `campaigns` has only the last ones
-  std::vector<Candidacy> campaigns;
+  std::size_t won = 0;               // the step
+  std::size_t lost = 0;              // the step since which the winner had no leader
+  std::vector<Candidacy> campaigns;  // of the last few election timeouts
 
   const Candidacy* last_campaign_of(std::uint32_t member) const;
 };

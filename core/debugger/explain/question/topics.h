@@ -33,8 +33,6 @@ std::optional<FollowedRequest> follow_request(Inquiry& inquiry, const WatchTopic
                                               std::size_t until);
 // Traces the call if it waits or has failed, unless it has taken effect all the same. `call` may be empty.
 std::optional<FollowedRequest> follow_failure(Inquiry& inquiry, const FoundCall& call);
-// A sentence after a space, if a fault that the trace tells in the present tense has ended by the cursor.
-std::string date_of_cause(Inquiry& inquiry, const trace::RequestTrace& trace);
 void add_sending(Inquiry& inquiry, const trace::TracedRequest& request);
 // Why the request failed or still waits, and with `with_effect`, whether it may still take effect.
 std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed,
@@ -87,6 +85,8 @@ Result<void> ask_about_lock(Inquiry& inquiry, const LockTopic& topic);
 
 // -- about_leases.cc
 
+// Asks about the whole result of the program that renews the lease, or of the one with this name.
+void expect_result_of_renewer(Inquiry& inquiry, LeaseId id, std::string_view name = {});
 // Says that the lease got a longer TTL than its client asked for. Empty if it did not.
 std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id);
 // Why the lease has ended or still exists. With a key, it begins with that. Empty if it never existed.
@@ -95,8 +95,6 @@ Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic);
 
 // -- about_entries.cc
 
-// Why a later leader's entries replaced the client's entry that the step removed from a log. Empty if it removed none.
-std::string explain_overwrite(Inquiry& inquiry, std::size_t step, Index index);
 // Returns false, and changes nothing, unless the step overwrote a client's entry, which is `named` if that is set.
 bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step, Index named = {});
 Result<void> ask_about_entry(Inquiry& inquiry, const EntryTopic& topic);
@@ -114,8 +112,6 @@ Result<void> ask_about_panic(Inquiry& inquiry, const PanicTopic& topic);
 
 // -- about_elections.cc
 
-// What ended the last leadership that had ended by `position`. Empty if none had.
-std::string explain_leader_change(Inquiry& inquiry, std::size_t position);
 Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic);
 Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic);
 Result<void> ask_about_leader_stayed(Inquiry& inquiry, const LeaderStayedTopic& topic);

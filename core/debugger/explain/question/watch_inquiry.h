@@ -21,8 +21,6 @@ class WatchInquiry {
   void answer_surprise(const Blob& key, EventSurprise surprise);
   // For an election's observer. Returns false, and adds nothing, unless it reported a leader that had already gone.
   bool answer_past_leader();
-  // requires: the watch has ended
-  std::string explain_end(const FollowedRequest& followed);
 
  private:
   // "the deletion of k1", "the put of k1 = v"
@@ -39,7 +37,7 @@ class WatchInquiry {
   // -- about_watches.cc
   trace::Obstacle state();
   std::string explain_failed_login();
-  void add_reason_for_lag(const trace::TracedRequest& request);
+  std::string explain_end(const FollowedRequest& followed);
   void answer_canceled();
   void answer_silent();
 

@@ -483,7 +483,7 @@ LEASES = [
     state("{lease}(?:, which)? cannot expire", holders),
     past("{lease}, which was revoked by c1", lambda s: s.calls(f"lease revoke {s.lease}")),
     state(
-        "c1's keep-alive (?:did not get through|had not succeeded)",
+        "c1's keep-alive did not get through",
         lambda s: any(one.error or waits(s, one) for one in renewals(s, asked_lease(s))),
     ),
     state("last keep-alive restarted the TTL", lambda s: was_renewed(s, asked_lease(s))),

@@ -87,8 +87,7 @@ EVENTS = [
         "Why did {change} reach {w} only after {time}",
         lambda s: any(s.change in s.run.changes(one) and is_about(delay(s, one), s["time"]) for one in received(s)),
     ),
-    state("The event was late, because", lambda s: delay(s, linked_revision(s)) >= 0.1),
-    state("{w} got revision {i} {time} after a member first had it", lambda s: is_about(delay(s, s.i), s["time"])),
+    state("{w} got revision {i} (?:only )?{time} after a member first had it", lambda s: is_about(delay(s, s.i), s["time"])),
     event("{w} gets the event in the next step", lambda s: received(s) != received(s.moved(s.at + 1))),
     state("The write itself was slow", lambda s: s.run.times[s.call.ended] - s.run.times[s.call.step] >= 0.1),
     state("The event is on its way, and .settle", arrives_later),
@@ -234,7 +233,7 @@ KEYS = [
         '"{q}" failed with "(?P<x>[^"]+)", but stayed in the log',
         lambda s: s["x"] in s.calls(s["q"])[-1].error and is_in_a_log(s, s.calls(s["q"])[-1]),
     ),
-    event("{n} (?:replays entry {i} from its log, and this time applies it|applied it when it replayed its log)", replays),
+    event("{n} applied it when it replayed its log", replays),
     state("by a write from before this run, or one inside a snapshot, at revision {i}", is_made_unseen),
     state("Why did {key} come back", came_back),
     state(
@@ -303,10 +302,6 @@ LEASES = [
         lambda s: s.action.startswith(s["x"]) and s.i == ttl_of(s.moved(s.run.granted[s.lease]), s.lease),
     ),
     state("has been missing since step {i}, which applied no", lambda s: not lease_exists(s) and s.steps("install|wipe")),
-    state(
-        "{n} has not applied the revocation",
-        lambda s: s.moved(s.answer.cursor).shows(f"{s.n} leases", f"lease {asked_lease(s)}"),
-    ),
     state("The lease (?P<x>exists|is gone)", lambda s: lease_exists(s.moved(s.answer.cursor)) == (s["x"] == "exists")),
     state(
         "Lease {lease} no longer exists: its TTL was {i} s",
@@ -338,7 +333,7 @@ LEASES = [
     ),
     state("No client sent another keep-alive", lambda s: all(0 < one.ended <= s.at for one in renewals(s, asked_lease(s)))),
     state(
-        "(?P<x>c[2-9])'s keep-alive (?:did not get through|had not succeeded)",
+        "(?P<x>c[2-9])'s keep-alive did not get through",
         lambda s: s.steps("cut|hold|crash|freeze|disk") and s.steps(f"{s['x']} "),
     ),
     state(
@@ -410,7 +405,6 @@ STORAGE = [
         lambda s: s.now().applied - s.i in snapshot_indexes(s, s.n),
     ),
     state("A snapshot was sent", lambda s: s.steps(r"deliver \S+ snapshot")),
-    past("It had fallen behind while|it fell behind while", lambda s: len({s.now(one).applied for one in s.run.names}) > 1),
 ]
 
 CLAIMS = EVENTS + KEYS + LEASES + STORAGE

@@ -110,6 +110,5 @@ CLAIMS = [
     state("Both use lease {lease}", lambda s: len(s.steps(f"c[2-9] .*lock .*--lease={s.lease}")) > 1),
     state("Why did {p} wait {time} for {key}", has_waited),
     state("Why did {key} pass from {p} to {other_p}", lambda s: has_held(s) and not believes(s) and believes(s, "other_p")),
-    state("The (?:lock|leadership of) {key} passed to {p}", has_held),
     state("{p}(?:, which renews it, was| is) (?P<x>paused|canceled|killed)", is_interrupted),
 ]

@@ -4,7 +4,7 @@ import re
 
 from claim import Said, event, in_both_tenses, is_about, names_in, past, seconds_in, state
 from fault_claims import is_apart, is_stopped, reaches_quorum
-from record import gist
+from record import gist, members_in
 
 # -- elections
 
@@ -85,11 +85,6 @@ def candidate_of(s: Said) -> str:
 
 def steps_down(s: Said, name: str) -> bool:
     return s.was(name).role == "leader" and s.now(name).role == "follower"
-
-
-def came_back_with_higher_term(s: Said) -> bool:
-    deposes = re.match(rf"deliver {s.n}->", s.action) and steps_down(s, s.actor)
-    return bool(deposes and s.steps(rf"mend (n\d->)?{s.n}"))
 
 
 def is_vacancy(s: Said) -> bool:
@@ -186,8 +181,7 @@ ELECTIONS = [
         lambda s: s.was(s.n or s.m).term < s.now(s.n or s.m).term == int(s["t"] or s.now(s.m).term),
     ),
     event("Its term rises to {t}", lambda s: s.was(s.actor).term < s.now(s.actor).term == s.t),
-    past("{n} raised its term(?: to {t})?", lambda s: s.was().term < s.now().term == int(s["t"] or s.now().term)),
-    past("{n} came back from a partition with a higher term", came_back_with_higher_term),
+    past("{n} raised its term to {t} in an election", lambda s: s.was().term < s.now().term == s.t),
     state("Pre-vote is off", lambda s: "v3.4" in s.run.script[0]),
     state("With pre-vote, a failed campaign", lambda s: "v3.4" not in s.run.script[0]),
     event("The cluster has no leader for {time}", is_vacancy),
@@ -219,7 +213,7 @@ ELECTIONS = [
 
 def holders_of(s: Said, index: int) -> list[list[str]]:
     """For each version of the entry, the members that have it on disk, in their log or in a snapshot."""
-    logs = {name: s.log(name) for name in s.run.names}
+    logs = {name: s.log(name) for name in members_in(s.run.shown(s.at, "members"))}
     terms = {log[index].term for log in logs.values() if index in log}
 
     def has(name: str, term: int) -> bool:

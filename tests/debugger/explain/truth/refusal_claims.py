@@ -154,7 +154,6 @@ MEMBERS = [
     ),
     state("this change needs {i}, which is every voter", lambda s: len(s.voters) == s.i),
     state("The cluster had been running for less than that", lambda s: s.run.times[s.at] < 5),
-    state("Within that time", lambda s: s.run.times[s.at] - s.run.times[s.steps("restart|mend|thaw")[-1]] <= 5),
     state(
         "Only the leader serves .*, and {n} (?:follows {m}|knows of none)",
         lambda s: s.now().role != "leader" and s.now().lead.startswith(s.m),

@@ -37,7 +37,7 @@ CLAIMS = [
     state('It overwrote c1\'s "{q}", which was sent later', is_overwritten_later_write),
     state("{c} gave up {w}: its login failed", lambda s: s.steps(rf"deliver n.->{s['c']} .*authentication failed")),
     state(
-        "{c}'s program {x} had given up, because it could not renew in time",
+        "{c}'s program {x} had given up renewing it",
         lambda s: re.search(rf"program {s['x']}: is over", s.run.shown(s.at, "clients")),
     ),
 ]

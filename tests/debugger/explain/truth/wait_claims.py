@@ -72,7 +72,6 @@ REQUESTS = [
     state("but {n} has not counted them", lambda s: s.now().commit < asked_entry(s)),
     state("Only a leader commits, and none has", lambda s: is_uncommitted(s, asked_entry(s))),
     state("{n} has committed a later leader's entry.* at that index, so this one", lambda s: is_replaced(s, asked_entry(s))),
-    state("as entry {i}, but could not replicate it to a quorum", lambda s: min(disks_with(s, s.i)) < s.quorum),
     event("committed it before a quorum", lambda s: max(disks_with(s, asked_entry(s))) < s.quorum),
     state(
         "{n} has the log .* and nothing keeps it from catching up",
@@ -133,7 +132,6 @@ def was_elected(s: Said) -> Said:
 ELECTIONS = [
     event("fires, and it asks for votes", lambda s: s.now(s.actor).role != "follower"),
     past("and {n} won the election|{m} won the next election", lambda s: (s.n or s.m, s.at) in s.run.leaders.values()),
-    past("No election could succeed while", lambda s: not any(reaches_quorum(s, one) for one in s.up)),
     state("{n} has started, but has not yet learned from its log", lambda s: s.value(f"{s.n}.voters") == "[]"),
     state("No member is running", lambda s: not s.up),
     state("A leader needs {i} of {j} voters?, but", lambda s: not any(reaches_quorum(s, one) for one in s.up)),

@@ -29,6 +29,7 @@
 //         (lock_command.go, elect_command.go)
 #include "base/text.h"
 #include "sim/client/lock_requests.h"
+#include "sim/client/old_client.h"
 #include "sim/client/program_api.h"
 
 namespace orrery::client {
@@ -92,6 +93,8 @@ void give_up_waiting(ProgramApi& api, LockHold& work, const rpc::WatchResponse& 
 
 void lose_session(ProgramApi& api, LockHold& work) {
   api.stop_keep_alive();
+  const bool is_legacy = api.step().settings().model() <= legacy::kLastModel;
+  if (work.phase == HoldPhase::WatchOwner && !is_legacy) api.unwatch(work.awaited);
   work.phase = HoldPhase::Over;
   const bool names_command =
       api.program().style.as_etcdctl && work.kind == LockHold::Kind::Election;

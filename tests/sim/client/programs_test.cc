@@ -112,6 +112,16 @@ TEST(Lock, APausedHolderLosesTheLockAndSeesSessionExpiredWhenResumed) {
   EXPECT_EQ(console.program("a").status, 1);
 }
 
+TEST(Lock, AWaiterThatLosesItsSessionStopsWatching) {
+  ClusterConsole console;
+  console.run("as c1: lock m --ttl=60 --name a\nas c2: lock m --ttl=2 --name b --endpoints=n1");
+  ASSERT_EQ(console.run("run 1s\nprint n1.watchers"), "1\n");
+
+  console.run("lease revoke L2\nrun 3s");
+  ASSERT_TRUE(console.program("b").over);
+  EXPECT_EQ(console.run("print n1.watchers"), "0\n");
+}
+
 TEST(Lock, ARunningHolderKeepsTheLockBeyondItsTtl) {
   ClusterConsole console;
   console.run("as c1: lock m --ttl=5 --name a\nas c2: lock m --ttl=5 --name b\nrun 60s");

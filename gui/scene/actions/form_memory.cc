@@ -27,7 +27,8 @@ void FormMemory::remember(const Form& form, const FormValues& values) {
     const std::string& value = given == values.end() ? field.value : given->second;
     if (field.label == kEndpointLabel) {
       endpoint_ = value;
-      was_partitioned_ = is_partitioned(*form.world, script::member_number(*form.world, value));
+      was_partitioned_ =
+          !value.empty() && is_partitioned(*form.world, script::member_number(*form.world, value));
     } else {
       entries_[{form.id, field.name}] = {.value = value, .replaced_default = field.value};
     }
@@ -43,7 +44,8 @@ FormValues FormMemory::recall(const Form& form, const Ref& selected) const {
       out[field.name] = last->second.value;
     }
     // A request to a partitioned member would only time out, unless the user has chosen it for that reason.
-    if (field.label == kEndpointLabel && selected.member == 0 && field_offers(field, endpoint_) &&
+    if (field.label == kEndpointLabel && selected.member == 0 && !endpoint_.empty() &&
+        field_offers(field, endpoint_) &&
         (was_partitioned_ ||
          !is_partitioned(*form.world, script::member_number(*form.world, endpoint_)))) {
       out[field.name] = endpoint_;

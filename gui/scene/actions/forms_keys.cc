@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "gui/scene/actions/failpoint_options.h"
 #include "gui/scene/actions/forms_parts.h"
+#include "gui/scene/queries/evidence_views.h"
 #include "gui/scene/queries/member_status.h"
 #include "script/console/client_submission.h"
 #include "script/console/commands/compaction.h"
@@ -56,7 +57,8 @@ void avoid_partitioned_endpoint(const sim::World& world, Form& form) {
     return no != 0 && !is_partitioned(world, no);
   };
   const auto other = std::ranges::find_if(endpoint.options, has_quorum, &FormOption::value);
-  if (!has_quorum(endpoint.value) && other != endpoint.options.end()) endpoint.value = other->value;
+  if (!endpoint.value.empty() && !has_quorum(endpoint.value) && other != endpoint.options.end())
+    endpoint.value = other->value;
 }
 
 // A put that still waits has taken its value, though it has no revision.
@@ -220,7 +222,8 @@ std::string name_of_new_watch(const sim::World& world, const std::string& line) 
 bool is_compacted_at(const sim::World& world, const std::string& member,
                      const std::string& revision) {
   const std::uint32_t no = script::member_number(world, member);
-  const server::VolatileState* memory = no == 0 ? nullptr : sim::find_running(world, no);
+  const server::VolatileState* memory =
+      no == 0 ? sim::find_furthest(world) : sim::find_running(world, no);
   const auto start = whole_number<std::int64_t>(revision);
   return memory != nullptr && start && *start < memory->store.compact_revision();
 }
@@ -321,7 +324,9 @@ FormLines compact_lines(FormReader& read) {
   const std::string batch =
       batch_limit_for(read, point, whole_number<std::int64_t>(revision).value_or(0));
   std::string command = "compact " + revision + optional_flag("batch-limit", batch);
-  if (!point.empty()) command += text(" --crash={} --at={}", read.one("member"), point);
+  std::string victim = read.one("member");
+  if (victim.empty()) victim = text("n{}", default_member(read.world()));
+  if (!point.empty()) command += text(" --crash={} --at={}", victim, point);
   return {request_text(read, command)};
 }
 

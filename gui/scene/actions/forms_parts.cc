@@ -183,6 +183,10 @@ FormField client_field(std::uint32_t count) {
 void add_request_fields(const FormContext& context, Form& form, bool may_step) {
   FormField endpoint = member_field(context, MemberState::Up);
   endpoint.label = kEndpointLabel;
+  if (!endpoint.options.empty())
+    endpoint.options.insert(endpoint.options.begin(), {"", "any, as the client chooses"});
+  // A client that may choose tries n1 first, and would time out there.
+  if (context.selected.member == 0 && !is_partitioned(context.world, 1)) endpoint.value.clear();
   form.fields.push_back(std::move(endpoint));
   if (context.has_auth()) {
     form.fields.push_back(login_field(context));
@@ -201,7 +205,8 @@ void add_request_fields(const FormContext& context, Form& form, bool may_step) {
 }
 
 std::string request_flags(FormReader& read) {
-  std::string out = " --endpoints=" + read.one("member");
+  const std::string member = read.one("member");
+  std::string out = member.empty() ? "" : " --endpoints=" + member;
   const std::string user = read.one("login");
   if (user.empty()) return out;
   if (user.find(':') != std::string::npos) {

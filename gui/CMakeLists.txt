@@ -12,7 +12,7 @@ add_library(orrery_gui STATIC
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc
   qt/panels/next_steps_model.cc qt/panels/next_steps_panel.cc qt/panels/wrapping_delegate.cc
   qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panels.cc qt/panels/why_driver.cc
-  qt/panels/scenario_driver.cc
+  qt/panels/scenario_driver.cc qt/panels/prompt_line.cc qt/panels/prompt_place.cc
   qt/controls/button.cc qt/controls/flow_layout.cc qt/controls/notice_bar.cc qt/controls/layout_helpers.cc
   qt/controls/save_dialog.cc qt/controls/background_widget.cc qt/controls/access_letters.cc
   qt/lab_guide/action_buttons.cc qt/lab_guide/double_click_guard.cc
@@ -43,7 +43,7 @@ configure_file(qt/desktop/window_icon.h.in ${PROJECT_BINARY_DIR}/generated/windo
 qt6_wrap_cpp(meta_objects
   qt/code_editor/code_card.h qt/code_editor/code_editor.h qt/controls/button.h qt/dock/dock_area.h qt/dock/panel_stack.h
   qt/lab_guide/answer_reveal.h qt/lab_guide/guide.h qt/lab_guide/question.h qt/open_dialog.h qt/pages/result_page.h
-  qt/pages/violation_banner.h qt/panels/console_panel.h qt/panels/inspector_panel.h qt/panels/picture_panel.h
+  qt/pages/violation_banner.h qt/panels/prompt_line.h qt/panels/inspector_panel.h qt/panels/picture_panel.h
   qt/reports/divergence_page.h qt/reports/history_page.h qt/reports/report_page.h qt/session/player.h qt/session/session.h
   qt/session/world_server.h qt/shell/headline.h qt/shell/search_box.h qt/shell/shell.h qt/shell/timeline_bar.h
   qt/shell/tool_bar.h qt/start_page/bug_gallery.h qt/start_page/figure_pane.h qt/start_page/lab_grid.h

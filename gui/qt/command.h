@@ -15,7 +15,7 @@ class QMenu;
 namespace orrery::gui {
 
 struct WindowCommand {
-  enum class Menu : std::uint8_t { File, Run, Client, Faults, View, Help };
+  enum class Menu : std::uint8_t { File, Edit, Run, View, Help };
   Menu menu = Menu::File;
   QString group = {};     // the submenu; empty for none
   QString label = {};     // empty for a separator

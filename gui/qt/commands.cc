@@ -1,4 +1,4 @@
-// Defines the View and Help menus, and builds all menus from the list of commands.
+// Defines the Edit, View and Help menus, and builds all menus from the list of commands.
 #include <algorithm>
 
 #include <QApplication>
@@ -7,7 +7,6 @@
 #include "gui/qt/controls/access_letters.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/qt/panels/choice_menu.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/reports/report_page.h"
 #include "gui/qt/shell/headline.h"
@@ -15,6 +14,7 @@
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/story_page.h"
 #include "gui/scene/base/panel_help.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 
@@ -29,9 +29,9 @@ struct MenuRow {
   const char* label;
 };
 
-constexpr std::array kMenus{MenuRow{Menu::File, "&File"},     MenuRow{Menu::Run, "&Run"},
-                            MenuRow{Menu::Client, "&Client"}, MenuRow{Menu::Faults, "Fa&ults"},
-                            MenuRow{Menu::View, "&View"},     MenuRow{Menu::Help, "&Help"}};
+constexpr std::array kMenus{MenuRow{Menu::File, "&File"}, MenuRow{Menu::Edit, "&Edit"},
+                            MenuRow{Menu::Run, "&Run"}, MenuRow{Menu::View, "&View"},
+                            MenuRow{Menu::Help, "&Help"}};
 
 struct GranularityLabels {
   StepGranularity granularity;
@@ -57,9 +57,8 @@ QString label_with_key(const WindowCommand& command) {
 void MainWindow::make_commands() {
   make_goals();
   add_file_commands();
+  add_edit_commands();
   add_run_commands();
-  add_client_commands();
-  add_fault_commands();
   add_layout_commands();
   add_view_commands();
   add_help_commands();
@@ -96,7 +95,7 @@ void MainWindow::fill_menu(QMenu* menu, Menu which) {
 
 // A command that acts on the cluster first switches to a page that shows it.
 void MainWindow::leave_start_for(Menu which) {
-  const bool acts = which == Menu::Run || which == Menu::Client || which == Menu::Faults;
+  const bool acts = which == Menu::Run || which == Menu::Edit;
   if (acts && !shows_shell()) show_shell();
 }
 
@@ -107,23 +106,25 @@ void MainWindow::make_menus() {
     if (row.menu == Menu::Run) add_every_command(menu);
     if (row.menu == Menu::View) fill_panels(menu);
     if (row.menu == Menu::File) fill_recent(menu);
-    connect(menu, &QMenu::aboutToShow, this, [this, menu, which = row.menu] {
-      if (which == Menu::Faults) fill_faults(menu);
-      assign_access_letters(*menu);
-    });
+    connect(menu, &QMenu::aboutToShow, this, [menu] { assign_access_letters(*menu); });
   }
 }
 
-// The available faults depend on the current state, so the menu is rebuilt when it opens.
-void MainWindow::fill_faults(QMenu* menu) {
-  menu->clear();
-  for (QMenu* old : menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly)) old->deleteLater();
-  fill_menu(menu, Menu::Faults);
-  menu->addSeparator();
-  add_choices(*menu, fault_choices(session_->world()), theme_, [this](const scene::Choice& choice) {
-    leave_start_for(Menu::Faults);
-    session_->take(choice);
-  });
+void MainWindow::add_edit_commands() {
+  const MenuPart edit{commands_, Menu::Edit};
+  edit.add("Undo", {u"Ctrl+Z"_s}, [this] { session_->undo(); });
+  edit.add("Redo", {u"Ctrl+Shift+Z"_s, u"Ctrl+Y"_s}, [this] { session_->redo(); });
+  edit.add_line();
+  for (const LineCommand& one : kLineCommands) {
+    edit.add(one.label, *one.key == '\0' ? QStringList() : QStringList{q(one.key)}, [this, &one] {
+      auto* lines = qobject_cast<PicturePanel*>(shell().panel(q(kScenarioPanel)));
+      if (!session_->scenario_panels().is_offered()) return;
+      if (!lines->isVisible()) shell().raise_panel(q(kScenarioPanel));
+      if (one.opens_field) lines->setFocus();
+      lines->change_view(one.action);
+    });
+    commands_.back().is_offered = [this] { return session_->scenario_panels().is_offered(); };
+  }
 }
 
 void MainWindow::add_view_commands() {
@@ -152,6 +153,9 @@ void MainWindow::add_view_commands() {
   view.add("Compare two branches", {}, [this] { show_branches(); });
   view.add("Focus the next panel", {u"F6"_s, u"Ctrl+F6"_s}, [this] {
     if (shows_shell()) shell().focus_next_panel();
+  });
+  view.add_key("Focus the previous panel", u"Shift+F6"_s, [this] {
+    if (shows_shell()) shell().focus_next_panel(true);
   });
   view.add_line();
   for (const auto& [label, mode] :
@@ -285,7 +289,7 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
   part(shell().headline(), u"headline"_s);
   for (const QString& name : shell().panel_names()) part(shell().panel(name), name);
   part(shell().timeline(), u"landmarks"_s);
-  part(shell().console(), u"console"_s);
+  part(shell().console()->prompt_row(), u"console"_s);
   return out;
 }
 

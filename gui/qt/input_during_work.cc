@@ -31,6 +31,10 @@ bool edits_or_enters_line(const QKeyEvent& key, const QLineEdit& line) {
   }
 }
 
+bool is_of_console(ConsolePanel& console, const QWidget* widget) {
+  return console.isAncestorOf(widget) || console.prompt_row()->isAncestorOf(widget);
+}
+
 }  // namespace
 
 // What waits was meant to follow the whole of the work.
@@ -60,7 +64,8 @@ void MainWindow::hold_key(const QWidget* receiver, QKeyEvent& key) {
 
 // Only a button whose meaning is fixed can wait. Anything else may be gone or mean something else after the work.
 bool MainWindow::hold_click(QWidget* widget) {
-  if (notices_->isAncestorOf(widget) || (shows_shell() && shell().console()->isAncestorOf(widget)))
+  if (notices_->isAncestorOf(widget) ||
+      (shows_shell() && is_of_console(*shell().console(), widget)))
     return false;
   const QPointer<QAbstractButton> button = qobject_cast<QAbstractButton*>(widget);
   const bool is_why = shows_shell() && widget == shell().headline()->why();

@@ -19,7 +19,8 @@ struct KeyDescription {
 
 // The shortcuts that are not menu items.
 constexpr std::array kBesideMenus{
-    KeyDescription{"Any letter", "start typing a command in the console"},
+    KeyDescription{"Any letter", "start typing a command"},
+    KeyDescription{"Tab, Up, Down", "at the prompt: take a suggestion, or choose another"},
     KeyDescription{"Enter", "run the selected step, or list the actions of the selected item"},
     KeyDescription{"1 to 9", "select a next step, or a message in the cluster view"},
     KeyDescription{"Arrow keys", "select an item in a panel, or a choice of a lab's question"},

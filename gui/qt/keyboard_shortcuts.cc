@@ -96,7 +96,7 @@ bool MainWindow::start_command(const QKeyEvent& key) {
   if (!shows_shell() || is_typing() || !is_character(key) || !key.text().front().isLetter())
     return false;
   if (shell().why()->hasFocus() && shell().why()->type_in_field(key.text())) return true;
-  CommandLine* line = shell().console()->line();
+  PromptLine* line = shell().console()->line();
   shell().focus_console();
   line->end(false);
   line->insert(key.text());
@@ -112,7 +112,8 @@ std::optional<bool> MainWindow::on_key_while_typing(int key, bool is_text) {
   // An empty console has nothing to edit, so stepping and Undo go on working after a command.
   const bool is_idle = shows_shell() && shell().console()->line()->hasFocus() &&
                        shell().console()->line()->text().isEmpty();
-  const bool acts = is_text ? key == Qt::Key_Left || key == Qt::Key_Right : key == Qt::Key_Z;
+  const bool acts =
+      is_text ? key == Qt::Key_Left || key == Qt::Key_Right : key == Qt::Key_Z || key == Qt::Key_Y;
   return is_idle && acts ? std::nullopt : std::optional(false);
 }
 

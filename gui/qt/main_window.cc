@@ -259,7 +259,7 @@ WindowShell& MainWindow::shell() {
             const auto choice = find_layout(name.toStdString());
             if (!choice || shell_view_ == WindowView::Lecture) return feature_panel(panel);
             // The user may already be typing the next command.
-            CommandLine* line = shell().console()->line();
+            PromptLine* line = shell().console()->line();
             const bool is_in_line = line->hasFocus() && !line->text().isEmpty();
             show_view(view_of(*choice->layout));
             if (is_in_line) line->setFocus();
@@ -443,7 +443,7 @@ void MainWindow::feature_panel(const QString& panel) {
 // A lab's question takes the focus, unless the user is in the middle of a line.
 void MainWindow::follow_question() {
   if (!shows_shell()) return;
-  const CommandLine* line = shell().console()->line();
+  const PromptLine* line = shell().console()->line();
   if (is_typing() && (!line->hasFocus() || !line->text().isEmpty())) return;
   const bool asks = session_->lab().waits_for_answer();
   // When a question disappears, Qt passes its focus to whichever button comes next.

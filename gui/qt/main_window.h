@@ -161,8 +161,8 @@ class MainWindow : public QMainWindow {
   void make_commands();
   void make_menus();
   void fill_menu(QMenu* menu, WindowCommand::Menu which);
-  void fill_faults(QMenu* menu);
   void leave_start_for(WindowCommand::Menu which);
+  void add_edit_commands();
   void add_view_commands();
   void add_layout_commands();
   void fill_panels(QMenu* menu);
@@ -176,7 +176,6 @@ class MainWindow : public QMainWindow {
 
   // -- run_commands.cc
   void add_run_commands();
-  void add_client_commands();
   void add_breakpoint_commands();
   void step();
   void step_back();
@@ -184,7 +183,6 @@ class MainWindow : public QMainWindow {
   void show_speeds();
   void add_lab_commands();
   void add_past_commands();
-  void add_fault_commands();
   void make_goals();
   void add_every_command(QMenu* menu);
   void show_goals();

@@ -58,7 +58,7 @@ void MainWindow::follow_console() {
   const bool is_long = session_->error_message().contains(u'\n') &&
                        (!config.program.empty() || config.function != nullptr);
   if (!session_->error_message().isEmpty() &&
-      (is_long || !shows_shell() || shell().console()->isHidden())) {
+      (is_long || !shows_shell() || !shell().console()->shows_errors())) {
     notices_->show_notice({.topic = Notice::Topic::Error, .message = session_->error_message()});
   } else if (session_->has_just_branched()) {
     notices_->show_notice({.topic = Notice::Topic::Hint,

@@ -1,4 +1,4 @@
-// Defines the Run, Client and Faults menus. Every item runs a console command.
+// Defines the Run menu. Every item runs a console command.
 #include <algorithm>
 
 #include <QMenu>
@@ -189,17 +189,6 @@ void MainWindow::show_form(const QString& id) {
   form_->activateWindow();
 }
 
-void MainWindow::add_client_commands() {
-  const MenuPart client{commands_, Menu::Client};
-  for (const RequestMenuEntry& entry : request_menu()) {
-    if (entry.starts_group) client.add_line();
-    client.add((std::string(entry.label) + "\u2026").c_str(), {},
-               [this, id = q(entry.form)] { show_form(id); });
-  }
-  client.add_line();
-  client.add("Compact\u2026", {}, [this] { show_form(u"compact"_s); });
-}
-
 void MainWindow::add_lab_commands() {
   const MenuPart run{commands_, Menu::Run};
   const auto act = [&](const char* label, const char* key, const std::function<void()>& what) {
@@ -222,11 +211,11 @@ void MainWindow::add_lab_commands() {
 
 void MainWindow::add_past_commands() {
   const MenuPart past{commands_, Menu::Run, phrase("Time and branches")};
-  past.add("Undo", {u"Ctrl+Z"_s}, [this] { session_->undo(); });
   past.add("Go to the first step", {u"Home"_s}, [this] { session_->jump(0); });
   past.add("Go to the last step", {u"End"_s},
            [this] { session_->jump(session_->steps().marks().size()); });
   past.add("Branch here", {}, [this] { session_->execute(u"branch"_s); });
+  past.add("Crash just before the selected step", {}, [this] { crash_before_selected(); });
   past.add("Compare with this step from now on", {}, [this] { session_->pin_base(); });
   past.add("Compare with the previous step", {}, [this] { session_->unpin_base(); });
 }
@@ -236,20 +225,6 @@ void MainWindow::crash_before_selected() {
   const NextRow* row = shell().next_steps()->chosen();
   const std::uint32_t member = row == nullptr ? session_->selected().member : row->ref.member;
   session_->execute(u"crash n"_s + q(member == 0 ? session_->shown_member() : member));
-}
-
-// fill_faults() adds the items for individual members when the menu opens.
-void MainWindow::add_fault_commands() {
-  const MenuPart faults{commands_, Menu::Faults};
-  faults.add("Crash a member\u2026", {}, [this] { show_form(u"crash"_s); });
-  faults.add("Restart a member\u2026", {}, [this] { show_form(u"restart"_s); });
-  faults.add("Partition\u2026", {}, [this] { show_form(u"partition"_s); });
-  faults.add("Heal all links", {}, [this] { session_->execute(u"heal"_s); });
-  faults.add("Crash just before the selected step", {}, [this] { crash_before_selected(); });
-  faults.add("Delay a message\u2026", {}, [this] { draft(u"delay n1->n2 MsgApp 200ms"_s); });
-  faults.add("Downgrade the cluster\u2026", {}, [this] { draft(u"downgrade enable 3.5"_s); });
-  faults.add("New cluster with a small backend quota\u2026", {},
-             [this] { draft(u"cluster 3 --quota-backend-bytes=200000"_s); });
 }
 
 }  // namespace orrery::gui

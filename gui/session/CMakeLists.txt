@@ -7,6 +7,7 @@ add_library(orrery_session STATIC
   status_text.cc violation_script.cc explainer.cc explainer_actions.cc explainer_words.cc main_event.cc side_by_side.cc
   figure/figure.cc figure/figure_definition.cc figure/figure_playback.cc figure/figure_run.cc figure/story.cc
   figure/book.cc figure/figure_drawing.cc figure/figure_listing.cc
+  line_wording.cc suggestions.cc
   panel_action.cc scenario_lines.cc scenario_map.cc scenario_previews.cc scenario_panels.cc
   panel_menu.cc timeline_strip.cc step_plan.cc waiting.cc saved_view.cc
   figure/code_pane.cc figure/figure_layout.cc figure/listing_request.cc figure/listing_values.cc)

@@ -57,7 +57,10 @@ bool Controller::execute(std::string_view line) {
   const std::uint64_t edits = session().scenario().changes();
   const bool done = perform(command);
   index_.forget_checks();  // `always` adds an invariant without changing the world
-  if (document().id == run_before && stand() != before) document().undo_stack.push_back(before);
+  if (document().id == run_before && stand() != before) {
+    document().undo_stack.push_back(before);
+    document().redo_stack.clear();
+  }
   // The places that the cursor has been to belong to the old lines.
   if (document().id == run_before && session().scenario().changes() != edits)
     document().undo_stack.clear();
@@ -297,6 +300,7 @@ void Controller::moved(const Place& before, Route route, HeldMembers held) {
   if (!grown && position() == before.position && route != Route::Travel) return;
   if (grown) {
     document().has_strayed = true;
+    document().redo_stack.clear();
     index_.follow();
   }
   if (is_another_run) pinned_ = false;

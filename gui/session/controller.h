@@ -92,6 +92,8 @@ class Controller : public scene::RunFacts {
   void end_play();
   // Returns to where the cursor was before the last action, even on another branch or in the previous run.
   bool undo();
+  // Takes back the last undo() within this run.
+  bool redo();
   void select(const scene::Ref& ref);
   // Clears the selection, and turns the views to the member that the headline is about.
   void follow_headline();

@@ -31,6 +31,21 @@ StepSize size_of(scene::StepGranularity detail, narration::Rank rank) {
   return {rank, detail == scene::StepGranularity::Change && rank == narration::Rank::Story};
 }
 
+// Moves the cursor to the last place of `from`, and notes in `to` where it was. The commands that do so change both.
+bool return_to_last(Controller& run, std::vector<CursorPosition>& from,
+                    std::vector<CursorPosition>& to) {
+  std::vector<CursorPosition> rest = from;
+  std::vector<CursorPosition> left = to;
+  const CursorPosition place = rest.back();
+  rest.pop_back();
+  left.push_back(run.stand());
+  bool done = place.branch == run.stand().branch || run.switch_branch(place.branch);
+  if (done && run.position() != place.position) done = run.jump(place.position);
+  from = std::move(rest);
+  to = std::move(left);
+  return done;
+}
+
 }  // namespace
 
 bool Controller::step(Stride stride) {
@@ -333,12 +348,16 @@ bool Controller::undo() {
     notify(Change::Console);
     return false;
   }
-  const CursorPosition to = document().undo_stack.back();
-  const std::size_t left = document().undo_stack.size() - 1;
-  bool done = to.branch == stand().branch || execute("switch " + to.branch);
-  if (done && position() != to.position) done = jump(to.position);
-  document().undo_stack.resize(left);
-  return done;
+  return return_to_last(*this, document().undo_stack, document().redo_stack);
+}
+
+bool Controller::redo() {
+  if (is_busy()) return false;
+  if (!document().redo_stack.empty())
+    return return_to_last(*this, document().redo_stack, document().undo_stack);
+  if (session().scenario().can_redo()) return execute("scenario redo");
+  note("There is nothing to redo.");
+  return false;
 }
 
 }  // namespace orrery::gui

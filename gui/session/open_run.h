@@ -88,6 +88,7 @@ struct RunDocument {
   std::string replacement = {};
   std::string findings = {};
   std::vector<CursorPosition> undo_stack = {};
+  std::vector<CursorPosition> redo_stack = {};
   bool shows_scenario = false;
   bool has_strayed = false;  // the student has added steps since the lab's last narration
 

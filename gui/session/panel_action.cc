@@ -24,6 +24,8 @@ constexpr std::array kActionForms{
     ActionForm{"scenario fix", "draft", true},
     ActionForm{"scenario add", "", true},
     ActionForm{"scenario paste", "", true},
+    ActionForm{"scenario prompt", "", true},
+    ActionForm{"scenario draft", "", true},
     ActionForm{"outcomes try", "row column"},
     ActionForm{"outcomes drag", "phase row first last across"},
     ActionForm{"outcomes preview", "find"},

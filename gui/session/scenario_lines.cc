@@ -5,6 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/lock_holders.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/requests/request_facts.h"
 #include "gui/session/controller.h"
@@ -38,6 +39,7 @@ void ScenarioLinesPanel::reset() {
   model_ = {};
   selected_ = 0;
   nudged_.reset();
+  wording_.forget();
   is_stale_ = true;
   followed_steps_ = 0;
 }
@@ -85,31 +87,66 @@ void ScenarioLinesPanel::select(std::uint64_t id) {
   selected_ = id;
 }
 
-void ScenarioLinesPanel::list_lines() {
+// A result is that at the end of the run. A watch, for one, may be canceled long after its line.
+bool ScenarioLinesPanel::has_later_result(const scenario::UserLine& line,
+                                          const scenario::LineResult& result,
+                                          const scenario::WitnessedRun& seen) const {
+  if (host_.timeline().at_tip()) return false;
+  const script::FiredFault* fault = fault_of(line, seen.fired);
+  if (fault != nullptr) return fault->at >= host_.position();
+  if (line.end > host_.position()) return true;
+  const result::ClientResult& last = result.client;
+  if (last.kind == result::ClientResult::Kind::None) return false;
+  if (last.kind != result::ClientResult::Kind::TwoHolders)
+    return result::result_of(last.work, host_.world(), seen.witness) != last;
+  return std::ranges::none_of(host_.branch_summary().landmarks(), [&](const auto& one) {
+    return one.kind == narration::kTwoHoldersMark && one.position <= host_.position();
+  });
+}
+
+scene::ScenarioRow ScenarioLinesPanel::row_of(const scenario::UserLine& line,
+                                              const scenario::WitnessedRun& seen) {
   using enum scenario::UserLine::Kind;
+  const scenario::LineResult result = result_of(line, seen);
+  const bool has_client = result.client.kind != result::ClientResult::Kind::None;
+  LineWording::Words words = wording_.of(line, seen, host_.timeline());
+  // The sentence of a fault already says when it struck, though not whom `leader` meant.
+  const bool repeats_words = words.is_sentence && line.kind == WaitingFault && !result.is_bad &&
+                             line.text.find("leader") == std::string::npos;
+  return {
+      .id = line.id,
+      .label = {},
+      .text = line.text,
+      .wording = std::move(words.text),
+      .is_sentence = words.is_sentence,
+      .result = repeats_words ? "" : shown_text(result),
+      .earlier = replaced_result(scenario().earlier_result(line, result)),
+      .is_bad = result.is_bad,
+      .is_ahead = line.end > host_.position() && line.begin >= host_.position(),
+      .has_later_result = has_later_result(line, result, seen),
+      .is_cluster = line.kind == Cluster,
+      .is_aside = line.is_aside(),
+      .is_fault = line.kind == Fault || line.kind == WaitingFault,
+      .is_waiting = line.kind == WaitingFault,
+      .has_client = has_client,
+      .can_follow = has_client && result.client.work.kind != result::StartedWork::Kind::Program};
+}
+
+void ScenarioLinesPanel::list_lines() {
   const scenario::EditableScenario& all = scenario();
   const scenario::WitnessedRun seen = all.witnessed(host_.interpreter());
   const std::vector<std::string> labels = scenario::labels_of(all.lines());
+  const EditStamp before = std::exchange(listed_, stamp());
+  if (before != listed_) wording_.forget();
+  // The list follows the selected line, and would leave a newly typed one out of sight.
+  if (before.changes == listed_.changes && !row_with(all.lines().back().id)) selected_ = 0;
   ++listings_;
   model_.rows.clear();
   model_.current = 0;
   for (const scenario::UserLine& line : all.lines()) {
-    const scenario::LineResult result = result_of(line, seen);
-    const bool has_client = result.client.kind != result::ClientResult::Kind::None;
     if (line.begin < host_.position() && line.end > line.begin) model_.current = model_.rows.size();
-    model_.rows.push_back({.id = line.id,
-                           .label = labels[model_.rows.size()],
-                           .text = line.text,
-                           .result = shown_text(result),
-                           .earlier = replaced_result(all.earlier_result(line, result)),
-                           .is_bad = result.is_bad,
-                           .is_cluster = line.kind == Cluster,
-                           .is_aside = line.is_aside(),
-                           .is_fault = line.kind == Fault || line.kind == WaitingFault,
-                           .is_waiting = line.kind == WaitingFault,
-                           .has_client = has_client,
-                           .can_follow = has_client && result.client.work.kind !=
-                                                           result::StartedWork::Kind::Program});
+    model_.rows.push_back(row_of(line, seen));
+    model_.rows.back().label = labels[model_.rows.size() - 1];
   }
   select(selected_);
   if (model_.draft && model_.draft->at + (model_.draft->replaces ? 1 : 0) > model_.rows.size())
@@ -118,8 +155,6 @@ void ScenarioLinesPanel::list_lines() {
   model_.is_editable = all.refusal().empty();
   model_.notice = all.refusal();
   model_.can_undo = all.can_undo();
-  model_.can_redo = all.can_redo();
-  model_.is_copied = false;
 }
 
 void ScenarioLinesPanel::apply(const PanelAction& action) {
@@ -140,9 +175,27 @@ void ScenarioLinesPanel::apply(const PanelAction& action) {
     drag_line(action);
   } else if (verb == "insert") {
     begin_insert(action);
-  } else if (const auto index = row_named(action.word("line"))) {
+  } else if (verb == "draft") {
+    mark_refused(action.text);
+  } else if (verb == "previous" || verb == "next") {
+    choose_neighbor(verb == "next");
+  } else if (const auto index =
+                 action.word("line").empty() ? model_.selected : row_named(action.word("line"))) {
     apply_to_line(verb, *index);
   }
+}
+
+void ScenarioLinesPanel::mark_refused(std::string_view typed) {
+  script::Paste paste =
+      scenario::read_pasted_lines(typed, scenario().config().members, script::InputPlace::Debugger);
+  if (model_.is_editable && !paste.check())
+    model_.draft = {.at = model_.rows.size(), .lines = std::move(paste.lines)};
+}
+
+void ScenarioLinesPanel::choose_neighbor(bool is_next) {
+  std::size_t index = model_.current;
+  if (model_.selected) index = is_next ? *model_.selected + 1 : *model_.selected - 1;
+  if (index < model_.rows.size()) choose_line(index);
 }
 
 void ScenarioLinesPanel::begin_insert(const PanelAction& action) {
@@ -158,6 +211,7 @@ void ScenarioLinesPanel::apply_to_line(std::string_view verb, std::size_t index)
   if (verb == "follow") follow_line(index);
   if (verb == "edit" && model_.is_editable)
     model_.draft = {.at = index, .replaces = true, .lines = {{.text = model_.rows[index].text}}};
+  if (verb == "below" && model_.is_editable) model_.draft = {.at = index + 1, .lines = {{}}};
   if (verb == "delete" && run_edit("scenario delete " + label_at(index))) select(0);
   if (verb == "up" || verb == "down") nudge_line(index, verb == "up" ? index - 1 : index + 1);
 }

@@ -1,10 +1,12 @@
 // ScenarioLinesPanel is the Scenario panel: the lines of the current branch with their results, the selected one, and
 // the draft of a new one. An edit is the console's `scenario` command. Its view actions (panel_action.h) name a line
-// by its ID, as "@7", or by its label:
+// by its ID, as "@7", or by its label. Without a LINE, they are about the selected one.
 //   scenario line LINE [TOP]           select it and go there; again: edit it
-//   scenario edit LINE, insert LINE    scenario fix K TEXT       line K of the draft; scenario cancel
+//   scenario previous, next            the same for a neighbor of the selected line
+//   scenario edit, insert, below LINE  scenario fix K TEXT       line K of the draft; scenario cancel
 //   scenario up, down, delete LINE     scenario add, paste TEXT  at the end, or below the selected line
 //   scenario undo, redo, replay        scenario why, follow LINE; scenario drag (Item::drag)
+//   scenario draft TEXT                marks what is wrong with lines that the prompt has refused
 #pragma once
 
 #include <cstddef>
@@ -14,6 +16,7 @@
 #include <string_view>
 
 #include "gui/scene/scenario/scenario_model.h"
+#include "gui/session/line_wording.h"
 #include "gui/session/panel_action.h"
 #include "script/scenario/scenario.h"
 
@@ -68,6 +71,11 @@ class ScenarioLinesPanel {
   };
 
   void list_lines();
+  scene::ScenarioRow row_of(const scenario::UserLine& line, const scenario::WitnessedRun& seen);
+  bool has_later_result(const scenario::UserLine& line, const scenario::LineResult& result,
+                        const scenario::WitnessedRun& seen) const;
+  void choose_neighbor(bool is_next);
+  void mark_refused(std::string_view typed);
   void apply_to_line(std::string_view verb, std::size_t index);
   std::string label_at(std::size_t index) const;
   void begin_insert(const PanelAction& action);
@@ -86,6 +94,8 @@ class ScenarioLinesPanel {
   bool is_stale_ = true;
   std::size_t followed_steps_ = 0;
   std::uint64_t listings_ = 0;
+  EditStamp listed_;  // at the last listing
+  LineWording wording_;
   std::optional<Nudge> nudged_;  // the last move by an arrow
 };
 

@@ -111,6 +111,7 @@ bool OutcomeMapPanel::follow_lines() {
   if (!map_ && is_shown_) start_map(lines);
   const auto row = added_ ? lines_.row_with(added_->id) : std::nullopt;
   lines_.model().tried = tried_ ? row : std::nullopt;
+  lines_.model().is_mapped = is_shown_;
   if (row && !added_->result.empty()) lines_.model().rows[*row].result = added_->result;
   describe_map();
   return true;
@@ -231,7 +232,7 @@ void OutcomeMapPanel::show_map(bool is_shown) {
   if (is_shown && map_ && lines_.model().selected) choose_sheet("subject", lines_.selected());
   outcomes_.is_working = is_shown && map_;
   outcomes_.is_stopped = false;
-  for (scene::ScenarioRow& row : lines_.model().rows) row.can_differ = false;
+  lines_.model().is_mapped = is_shown;
 }
 
 void OutcomeMapPanel::apply(const PanelAction& action) {

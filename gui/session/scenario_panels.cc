@@ -6,6 +6,7 @@
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
 #include "gui/session/controller.h"
+#include "script/scenario/pasted_lines.h"
 
 namespace orrery::gui {
 namespace {
@@ -38,7 +39,27 @@ bool ScenarioPanels::answers(std::string_view words) const {
                           std::ranges::any_of(outcomes::symptom_rows(), is_named));
 }
 
+bool ScenarioPanels::prompt_appends() const {
+  return host_.timeline().at_tip() || looked_at_ == host_.stand();
+}
+
+const char* ScenarioPanels::prompt_hint() const {
+  return prompt_appends() ? "Add a line, or help" : "Act here, in a new branch";
+}
+
+// Commands that step or print are about the cursor, and leave it where it is.
+void ScenarioPanels::prepare_for(std::string_view typed) {
+  if (!prompt_appends()) return;
+  const script::Paste paste = scenario::read_pasted_lines(typed, host_.world().member_count(),
+                                                          script::InputPlace::Debugger);
+  const auto acts = [](const script::PastedLine& one) {
+    return one.error.empty() && !scenario::parse_line(one.text)->is_aside();
+  };
+  if (std::ranges::any_of(paste.lines, acts)) host_.scrub(host_.branch().length());
+}
+
 void ScenarioPanels::reset() {
+  looked_at_.reset();
   lines_.reset();
   map_.reset();
 }
@@ -74,8 +95,6 @@ std::string ScenarioPanels::script() {
   std::string out;
   if (host_.is_busy() || !catch_up(SIZE_MAX)) return out;
   for (const scene::ScenarioRow& row : lines_model().rows) out += row.text + "\n";
-  lines_.model().is_copied = true;
-  changed();
   return out;
 }
 
@@ -96,6 +115,8 @@ void ScenarioPanels::apply(std::string_view action) {
       parsed.panel == kScenarioPanel && parsed.verb != "keep" && parsed.verb != "discard";
   if (parsed.panel != kScenarioPanel && parsed.panel != kOutcomesPanel) return;
   if (parsed.verb.empty() || host_.is_busy() || !is_offered()) return;
+  if (parsed.verb == "prompt") return prepare_for(parsed.text);
+  const CursorPosition before = host_.stand();
   if (action == kFindOutcomeAction) {
     apply("outcomes open");
     if (map_model().menu != "find") apply("outcomes menu find");
@@ -106,6 +127,7 @@ void ScenarioPanels::apply(std::string_view action) {
     is_of_lines ? lines_.apply(parsed) : map_.apply(parsed);
     if (shows_lines()) catch_up(kStepsWitnessedAtOnce);
   }
+  if (host_.stand() != before) looked_at_ = host_.stand();
   changed();
 }
 

@@ -3,10 +3,13 @@
 //
 // A front end passes every view action that starts with "scenario" or "outcomes" to apply(), calls advance() between
 // repaints while has_work(), and shows the panels whenever it is notified. It handles `scenario copy`, with script(),
-// and `outcomes source FILE:LINE` itself. It shows Source for `scenario follow LINE`.
+// and `outcomes source FILE:LINE` itself. It shows Source for `scenario follow LINE`. While its prompt stands in
+// Scenario, it applies `scenario prompt TEXT` before it runs what was typed.
 #pragma once
 
+#include <array>
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,6 +28,25 @@ inline constexpr std::string_view kFollowLineAction = "scenario follow ";
 inline constexpr const char* kFindOutcomeAction = "outcomes ask";
 inline constexpr const char* kFindOutcomeLabel = "Can it happen? Find an outcome in your scenario";
 inline constexpr std::string_view kShowSourceAction = "outcomes source ";
+
+// An entry of the Edit menu.
+struct LineCommand {
+  const char* label;
+  const char* key;  // may be empty
+  const char* action;
+  bool opens_field = false;  // the panel needs the focus
+};
+
+inline constexpr std::array kLineCommands{
+    LineCommand{"Select the previous line", "Ctrl+Up", "scenario previous"},
+    LineCommand{"Select the next line", "Ctrl+Down", "scenario next"},
+    LineCommand{"Change the line", "F2", "scenario edit", true},
+    LineCommand{"Insert a line below", "Shift+F2", "scenario below", true},
+    LineCommand{"Move the line up", "Ctrl+Shift+Up", "scenario up"},
+    LineCommand{"Move the line down", "Ctrl+Shift+Down", "scenario down"},
+    LineCommand{"Delete the line", "Ctrl+F2", "scenario delete"},
+    LineCommand{"Copy the scenario as a script", "", "scenario copy"},
+};
 
 class ScenarioPanels {
  public:
@@ -46,6 +68,9 @@ class ScenarioPanels {
   bool shows_lines() const;
   bool shows_map() const { return map_.is_shown(); }
   bool has_work() const;
+  // Whether a line that is typed now goes to the end of the scenario. Otherwise it acts at the cursor, in a new branch.
+  bool prompt_appends() const;
+  const char* prompt_hint() const;
   const scene::ScenarioModel& lines_model() const { return lines_.model(); }
   const scene::OutcomesModel& map_model() const { return map_.model(); }
   // Whether these words of a search or a question ask if something can happen, as Find an outcome does.
@@ -61,10 +86,13 @@ class ScenarioPanels {
  private:
   bool catch_up(std::size_t max_steps);
   void changed();
+  void prepare_for(std::string_view typed);
 
   Controller& host_;
   ScenarioLinesPanel lines_;
   OutcomeMapPanel map_;
+  // Where a click in one of the two panels has put the cursor. The user looks there, and has not gone back to act.
+  std::optional<CursorPosition> looked_at_;
 };
 
 }  // namespace orrery::gui

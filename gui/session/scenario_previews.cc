@@ -94,7 +94,7 @@ void OutcomeMapPanel::preview_find(std::size_t index) {
   outcomes_.previewed = index;
   const outcomes::FindWords& words = outcomes_.finds[index];
   added_->sentence = scene::with_quotes(summary_of(find));
-  added_->result = words.description + " " + words.window;
+  added_->result = words.window;
   lines_.follow_run();
   host_.scrub(added_->position);
   host_.narrate_again();
@@ -107,18 +107,16 @@ void OutcomeMapPanel::discard_fault() {
 // The line of a cell keeps its band's edges, as that of a find does.
 void OutcomeMapPanel::keep_fault() {
   if (tried_ && tried_->cell && outcomes_.tried) {
-    const TriedCell& cell = *tried_->cell;
     const auto& bands = outcomes_.rows[outcomes_.tried->row].bands;
-    const auto band = std::ranges::lower_bound(bands, cell.column, {}, &outcomes::Band::last);
+    const auto band =
+        std::ranges::lower_bound(bands, tried_->cell->column, {}, &outcomes::Band::last);
     const std::vector<std::string>& moments = outcomes_.moments;
     const std::string begin =
         band->first == 0 ? "before " + outcomes_.during : text("\"{}\"", moments[band->first]);
     const std::string end = band->last + 1 < moments.size()
                                 ? text(" until just before \"{}\"", moments[band->last + 1])
                                 : "";
-    const outcomes::FaultMoment& moment = map_->baseline().moments(cell.during)[cell.column];
-    added_->result =
-        text("{}. It works from {}{}.", describe(cell.fault, moment, mapped_lines()), begin, end);
+    added_->result = text("It works from {}{}.", begin, end);
   }
   // The question is answered, so the views get their room back.
   if (std::exchange(outcomes_.previewed, std::nullopt)) hide();

@@ -19,7 +19,7 @@ Digest digest_after_typing(std::size_t column) {
   driver.press(Qt::Key_2, Qt::ControlModifier);
   const std::string table =
       platform::read_file(ORRERY_SOURCE_DIR "/tests/end_to_end/typed_lines.tsv").value();
-  CommandLine* line = driver.window().shell().console()->line();
+  PromptLine* line = driver.window().shell().console()->line();
   for (const std::string_view row : lines_in(table)) {
     const std::size_t before = driver.session().position();
     QInputMethodEvent input;

@@ -38,15 +38,11 @@ const timeOfClick = (panel, words) => page.ask(`(async () => {
 
 async function editLines() {
   await page.explore();
-  // In this window, the Debugger layout has no room for it.
-  await page.click('#layouts button', 'Overview');
   await shows('scenario', /web-1 Running/);
   await screenshot('explore');
   for (const line of ['cluster 3', 'settle', 'put a 1']) await page.type(line);
-  await page.click('[data-verb="scenario add"]');
-  await page.driver.insert('put b');
-  await click('scenario', '3. put a 1');
-  assert.equal(await page.ask(`document.querySelector('[data-verb="scenario add"]').value`), 'put b');
+  await click('scenario', '2. settle');
+  await page.click('#line');
   await paste('$ sleep 3\n$ etcdctl gte a');
   await shows('scenario', /gte/);
   await page.ask(`document.activeElement.value = 'get a'`);
@@ -57,6 +53,37 @@ async function editLines() {
   await page.ask(`document.activeElement.value = 'put a 2'`);
   await page.press('Enter');
   await shows('scenario', /a = 2; was: a = 1/);
+}
+
+async function typeInTheLastRow() {
+  const typed = () => page.ask('document.activeElement.value');
+  const outputIsOpen = () => page.ask('!document.getElementById("said-box").hidden');
+  assert.ok(await page.ask(`Boolean(document.querySelector('#panel-scenario').closest('.stack').getBoundingClientRect().bottom
+    >= document.getElementById('line').getBoundingClientRect().bottom)`), 'the prompt is inside Scenario');
+  for (const line of ['cluster 3', 'settle', 'put a 1', 'txn if value("a") = "1" then put a 2 else get a']) await page.type(line);
+  assert.ok(!await outputIsOpen());
+  await click('scenario', '3. put a 1');
+  await shows('scenario', /4\. txn .*: later, /);
+  await page.click('#line');
+  await page.driver.insert('crash n2');
+  await page.until('document.querySelector("#offers:not([hidden])")?.textContent.includes("restart it after")');
+  await screenshot('suggestions');
+  await page.press('Tab');
+  assert.equal(await typed(), 'crash n2 for 2s');
+  await page.press('Enter');
+  await shows('scenario', /5\. crash n2 for 2s/);
+  assert.equal(await typed(), '');
+  await page.press('Ctrl+ArrowUp');
+  await page.press('Ctrl+Shift+ArrowUp');
+  await shows('scenario', /4\. crash n2 for 2s/);
+  await page.press('Ctrl+z');
+  await shows('scenario', /5\. crash n2 for 2s/);
+  await page.click('#edit-menu');
+  await page.click('#menu button', 'Redo');
+  await shows('scenario', /4\. crash n2 for 2s/);
+  await page.type('show members');
+  assert.ok(await outputIsOpen());
+  await page.click('#hide-said');
 }
 
 async function useTheMap() {
@@ -71,7 +98,7 @@ async function useTheMap() {
   assert.match(await page.text('#told'), /takes effect/);
   await screenshot('map');
   await click('scenario', 'Keep');
-  await click('scenario', 'Why this result?');
+  await click('scenario', 'Why this result of line 4?');
   await shows('why', /put/);
 }
 
@@ -122,7 +149,7 @@ async function findTwoHolders() {
   await click('outcomes', 'Find an outcome');
   await click('outcomes', 'Two lock holders');
   await shows('scenario', /It works from/);
-  await click('scenario', 'Why this result?');
+  await click('scenario', 'Why this result of line 3?');
   await shows('why', /lost its key and did not notice/);
   assert.match(await page.text('#told'), /lock1 and lock2/);
   await screenshot('holders');
@@ -140,6 +167,7 @@ async function editALongScenario() {
 try {
   await editLines();
   await useTheMap();
+  await typeInTheLastRow();
   await editALongScenario();
   await saveAndReopen();
   await clickTheTimeline();

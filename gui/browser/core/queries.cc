@@ -20,6 +20,7 @@
 #include "gui/scene/queries/search_by_name.h"
 #include "gui/session/explainer.h"
 #include "gui/session/scenario_panels.h"
+#include "gui/session/suggestions.h"
 #include "script/console/syntax/completion.h"
 
 namespace orrery::browser {
@@ -66,9 +67,17 @@ Json choices(PageSession& session, const Json& question) {
 }
 
 Json complete(PageSession& session, const Json& question) {
-  const script::Completion found =
-      script::complete(question.at("line").get<std::string>(), session.names());
-  return {{"begin", found.begin}, {"words", found.words}, {"hint", found.hint}};
+  const auto line = question.at("line").get<std::string>();
+  const script::Completion found = script::complete(line, session.names());
+  const gui::Suggestions suggested = gui::suggestions_for(line, session.names());
+  Json rows = Json::array();
+  for (const gui::Suggestion& one : suggested.rows)
+    rows.push_back({{"line", one.line}, {"meaning", one.meaning}});
+  return {{"begin", found.begin},
+          {"words", found.words},
+          {"hint", found.hint},
+          {"suggestions", rows},
+          {"usage", suggested.usage}};
 }
 
 Json find(PageSession& session, const Json& question) {

@@ -14,13 +14,26 @@ Json scenario_action(PageSession& session, const Json& question) {
   const auto action = question.at("action").get<std::string>();
   if (action == "advance") panels.advance();
   if (action == "escape") panels.escape();
+  if (action == "redo" && panels.is_offered()) session.redo();
   panels.apply(action);
   Json out = scenario_json(session);
   if (action == gui::kCopyScenarioAction) out["script"] = panels.script();
   return out;
 }
 
-constexpr std::array kScenarioFacts{FactRow{"scenario_action", scenario_action}};
+Json line_commands(PageSession& /*session*/, const Json& /*question*/) {
+  Json rows = Json::array();
+  for (const gui::LineCommand& one : gui::kLineCommands) {
+    rows.push_back({{"label", one.label},
+                    {"key", one.key},
+                    {"action", one.action},
+                    {"opens_field", one.opens_field}});
+  }
+  return {{"rows", rows}};
+}
+
+constexpr std::array kScenarioFacts{FactRow{"scenario_action", scenario_action},
+                                    FactRow{"line_commands", line_commands}};
 
 }  // namespace
 
@@ -33,6 +46,7 @@ Json scenario_json(const PageSession& session) {
   return {{"offered", panels.is_offered() && session.world().config().program.empty()},
           {"open", panels.shows_lines()},
           {"working", panels.has_work()},
+          {"hint", panels.prompt_hint()},
           {"featured", panels.shows_map() ? Json::array({gui::kOutcomesPanel}) : Json::array()}};
 }
 

@@ -21,7 +21,7 @@ class Core {
   // ask('execute', {line: 'put hello world'}). A request with a `label` is the user's input, which can be canceled until it starts.
   ask(name, more = {}, label = '') {
     const question = JSON.stringify({ ask: name, ...more });
-    return this.send({ question, label, isView: Core.views.has(name), panel: name === 'picture' ? more.view : '' }, Core.acts.has(name));
+    return this.send({ question, label, isView: Core.views.has(name), panel: name === 'picture' ? more.view : '' }, Core.acts.has(name) || (name === 'scenario_action' && more.action !== 'advance'));
   }
 
   // The input that has no answer yet, in order.

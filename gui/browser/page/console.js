@@ -18,8 +18,9 @@ class Console {
     while (Console.isTyping) await new Promise((resolve) => { setTimeout(resolve, 100); });
   }
 
-  constructor(run, listsResults) {
-    Object.assign(this, { run, listsResults, typed: [], back: 0, completion: null });
+  // `shownScenario()`: null while that panel is not visible.
+  constructor(run, shownScenario) {
+    Object.assign(this, { run, shownScenario, offers: [], chosen: null, typed: [], back: 0, completion: null });
     run.addEventListener('stand', () => this.follow(run.stand));
     run.addEventListener('stand', () => this.complain(run.stand.refused));
     run.addEventListener('trouble', ({ detail }) => this.complain(detail));
@@ -28,9 +29,13 @@ class Console {
     run.addEventListener('hint', () => this.showSaid(false));
     at('command').onsubmit = (event) => {
       event.preventDefault();
-      this.send();
+      if (!at('offers').hidden && this.chosen !== null) this.take(this.chosen);
+      else this.send();
     };
-    at('line').oninput = () => this.offer();
+    at('line').oninput = () => {
+      this.complain('');
+      this.offer();
+    };
     at('line').onpaste = (event) => this.paste(event);
     at('line').onkeydown = (event) => this.hearKey(event);
     at('line').onblur = () => setTimeout(() => { at('offers').hidden = true; }, 200);
@@ -83,12 +88,16 @@ class Console {
     this.completion = null;
     // A class keeps a line of plain words as it is, and such a line needs no reading.
     const isPlain = !/[^\w ./:-]|--|etcd|^(sleep|unset|export|echo|goreman|[A-Z])/.test(line);
-    await this.run.act('execute', isPlain ? { line } : { line, typed: true });
+    const scenario = this.shownScenario();
+    if (scenario) this.run.core.ask('scenario_action', { action: `scenario prompt ${line}` });
+    const went = await this.run.act('execute', isPlain ? { line } : { line, typed: true });
     this.run.tell('typed');
-    this.revealOutput();
+    if (scenario && !went && !this.hasTakenSteps && line.includes('\n')) await scenario.markRefused(line);
+    else this.revealOutput(line);
   }
 
-  revealOutput() {
+  // `line`: what was typed; empty for a form.
+  revealOutput(line = '') {
     // What happened is told by the headline.
     const { lines } = this.run.stand;
     const isOutput = ({ kind, text }) => kind === 'output' && !/^\s*(\d+ +[\d.]+s |OK$|compacted revision \d+$|(Role|User|Permission) .*(created|updated|deleted|granted to|revoked from))/.test(text);
@@ -96,8 +105,9 @@ class Console {
     // The next command that waits would replace it at once.
     const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || this.run.core.inputs.length > 0);
     const news = lines.filter((one) => isOutput(one) || isError(one));
-    // Scenario has a request's short answer.
-    const isListed = this.hasTakenSteps && this.listsResults() && news.map(({ text }) => text.trim()).join('\n').split('\n').length <= 2;
+    // Scenario has a request's short answer, a transaction's result, and its own lines.
+    const isShort = /^(as \w+: )?txn\b/.test(line) || news.map(({ text }) => text.trim()).join('\n').split('\n').length <= 2;
+    const isListed = this.shownScenario() && ((this.hasTakenSteps && isShort) || /^scenario\b/.test(line));
     if (news.length && !isListed) this.showSaid(true);
   }
 
@@ -113,36 +123,41 @@ class Console {
     const { value, selectionStart } = at('line');
     const before = value.slice(0, selectionStart);
     const completion = this.completion = { isWanted: false };
-    const found = before ? await this.run.core.ask('complete', { line: before }) : { words: [] };
+    const found = before ? await this.run.core.ask('complete', { line: before }) : { suggestions: [] };
     if (this.completion !== completion) return;
     this.completion = null;
     if (at('line').value !== value) return;
-    // The core counts bytes.
-    const kept = new TextDecoder().decode(new TextEncoder().encode(before).slice(0, found.begin));
-    const rest = value.slice(selectionStart);
-    const isWhole = found.words.length === 1 && kept + found.words[0] === before;
-    const words = isWhole ? [] : found.words.slice(0, 12);
-    at('offers').replaceChildren(...words.map((word) => make('button',
-      { type: 'button', tabIndex: -1, onclick: () => this.take(`${kept}${word} `, rest) }, word)));
-    at('offers').hidden = words.length === 0;
-    at('hint').textContent = words.length ? `Tab completes: ${words.slice(0, 4).join(', ')}` : found.hint ?? '';
-    if (completion.isWanted) at('offers').firstChild?.click();
+    Object.assign(this, { offers: found.suggestions, chosen: null });
+    at('offers').replaceChildren(...this.offers.map(({ line, meaning }, i) => make('button',
+      { type: 'button', tabIndex: -1, className: i ? '' : 'chosen', onclick: () => this.take(i) }, make('code', {}, line), make('small', {}, meaning))),
+    found.usage ? make('p', {}, found.usage) : '');
+    at('offers').hidden = !this.offers.length && !found.usage;
+    at('hint').textContent = this.offers.length ? `Tab completes: ${this.offers[0].line}` : found.hint ?? '';
+    if (completion.isWanted && this.offers.length) this.take(0);
   }
 
-  take(line, rest) {
-    at('line').value = line + rest;
+  take(index) {
+    const { line } = this.offers[index];
+    at('line').value = line + at('line').value.slice(at('line').selectionStart);
     at('line').focus();
     at('line').setSelectionRange(line.length, line.length);
     this.offer();
   }
 
+  choose(way) {
+    this.chosen = ((this.chosen ?? 0) + way + this.offers.length) % this.offers.length;
+    [...at('offers').children].forEach((one, i) => one.classList.toggle('chosen', i === this.chosen));
+    at('hint').textContent = this.offers[this.chosen].line;
+  }
+
   hearKey(event) {
-    const isOffered = !at('offers').hidden;
+    const isOffered = !at('offers').hidden && this.offers.length > 0;
     // The offers on screen are for an older text, and taking one would drop the keys typed since.
     if (event.key === 'Tab' && !event.shiftKey && this.completion) this.completion.isWanted = true;
-    else if (event.key === 'Tab' && !event.shiftKey && isOffered) at('offers').firstChild.click();
-    else if (event.key === 'Escape' && isOffered) at('offers').hidden = true;
+    else if (event.key === 'Tab' && !event.shiftKey && isOffered) this.take(this.chosen ?? 0);
+    else if (event.key === 'Escape' && !at('offers').hidden) at('offers').hidden = true;
     else if (event.key === 'Escape' && at('busy').hidden) at('step').focus();
+    else if (isOffered && (event.key === 'ArrowUp' || event.key === 'ArrowDown')) this.choose(event.key === 'ArrowUp' ? -1 : 1);
     else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') this.recall(event.key === 'ArrowUp' ? 1 : -1);
     else return;
     event.preventDefault();
@@ -151,6 +166,7 @@ class Console {
 
   // What was typed before.
   recall(way) {
+    at('offers').hidden = true;
     this.back = Math.max(0, Math.min(this.typed.length, this.back + way));
     at('line').value = this.back ? this.typed.at(-this.back) : '';
   }

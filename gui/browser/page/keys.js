@@ -8,7 +8,8 @@ const kKeys = [['F10, Right', 'step'], ['Shift+F10, Left', 'back'], ['F11', 'one
   ['F5, Shift+F5', 'continue or reverse continue to a breakpoint (also F8)'], ['Space', 'play, pause'], ['Home, End', 'go to the first or last step'],
   ['Tab, Up, Down', 'move between panels and their items'], ['Enter', 'select an item or open its menu'],
   ['/, +, -, 0', 'filter or zoom the panel that has the focus'], ['F4, Shift+F4', 'Why?, What could go wrong?'], ['Ctrl+Enter', 'continue the lab'], ['Ctrl+F', 'search'],
-  ['Ctrl+O, Ctrl+S, Ctrl+Z', 'open, save, undo'], ['Escape', 'stop a command, close Why?'], ['F1', 'help'], ['any text', 'goes to the console']];
+  ['Ctrl+O, Ctrl+S', 'open, save'], ['Ctrl+Z, Ctrl+Shift+Z', 'undo, redo; the Edit menu has the keys for Scenario\'s lines'],
+  ['Escape', 'stop a command, close Why?'], ['F1', 'help'], ['any text', 'goes to the console']];
 
 // `deeds`: by the key's name, such as "Shift+F5" or "Ctrl+s". One that returns false leaves the key to the browser.
 function listenToKeys(deeds) {

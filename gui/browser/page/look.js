@@ -30,7 +30,6 @@ class Look {
     classList.toggle('tall', innerHeight / letter >= kTall);
     classList.toggle('narrow', width < kNarrow);
     at('find').placeholder = width < kNarrow ? 'Search' : 'Search keys, messages, steps';
-    at('line').placeholder = width < kNarrow ? 'put hello world' : 'put hello world, or help; Tab completes';
     this.onFit();
   }
 

@@ -9,7 +9,7 @@ class Page {
     const draft = (line) => this.console.draft(line);
     this.run = run;
     this.menu = new Menu(at('menu'));
-    this.console = new Console(run, () => this.host.panels.get('scenario').isVisible);
+    this.console = new Console(run, () => (this.host.panels.get('scenario').isVisible ? this.scenario : null));
     this.queue = new InputQueue(this);
     this.host = new PanelHost(run, look);
     this.itemMenu = new ItemMenu(this);
@@ -21,6 +21,8 @@ class Page {
     this.guide = new Guide(run, draft, this.host, look.help.lab);
     this.why = new Why(this, look.help.why);
     this.scenario = new Scenario(this, look.help);
+    this.promptPlace = new PromptPlace(run, this.host.panels.get('scenario').body);
+    this.editMenu = new EditMenu(this);
     this.headline = new Headline(this);
     this.armedCrashes = new ArmedCrashes(run);
     this.timeline = new Timeline(this);

@@ -41,7 +41,7 @@ class Scenario {
     Console.offerFocus(map.isVisible ? map.body : at('outcomes'));
   }
 
-  /** @param {string} action A view action that starts with "scenario" or "outcomes", or escape. */
+  /** @param {string} action A view action that starts with "scenario" or "outcomes", or escape or redo. */
   async apply(action) {
     const { run } = this.page;
     if (action.startsWith(kShowSourceAction)) return this.showSource(action.slice(kShowSourceAction.length));
@@ -57,6 +57,12 @@ class Scenario {
     this.isApplying = false;
     if (this.nextMove) await this.apply(this.nextMove);
     return undefined;
+  }
+
+  /** @param {string} pasted Lines that the prompt has refused, which the panel shows with their errors. */
+  markRefused(pasted) {
+    this.panels[0].body.focus();
+    return this.apply(`scenario draft ${pasted}`);
   }
 
   /** @param {string} place FILE:LINE */

@@ -53,7 +53,7 @@ class Toolbar {
   }
 
   fileRows() {
-    const { page, page: { run, documents, router } } = this;
+    const { page, page: { documents, router } } = this;
     const always = [menuRow('forward', 'Explore a cluster', () => page.beginFree()), menuRow('plus', 'Empty cluster', () => page.beginFree(true)),
       menuRow('folder', 'Open a run or a script…', () => page.open(), 'Ctrl+O'),
       ...page.program ? [menuRow('logs', 'Your Raft program', () => page.program?.open())] : []];
@@ -61,7 +61,7 @@ class Toolbar {
     return [menuRow('window', 'Start page', () => page.showStart()), ...always, menuRow('people', 'New cluster…', () => this.openForm('cluster')),
       menuRow('disk', 'Save the run', () => documents.save(), 'Ctrl+S'), menuRow('logs', 'Save as script', () => documents.saveScript()),
       { icon: 'copy', words: 'Save a picture', more: this.pictureRows() }, ...router ? [menuRow('arrow', 'Share a link', () => router.showLink())] : [],
-      menuRow('restart', 'Undo', () => run.act('undo'), 'Ctrl+Z'), menuRow('cross', 'Close the run', () => documents.close())];
+      menuRow('cross', 'Close the run', () => documents.close())];
   }
 
   pictureRows() {

@@ -1,4 +1,4 @@
-// Builds a Qt menu from the context actions (context_actions.h), for right-click menus and the Faults menu.
+// Builds a Qt menu from the context actions (context_actions.h), for right-click menus.
 #pragma once
 
 #include <functional>

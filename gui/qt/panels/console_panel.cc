@@ -4,7 +4,7 @@
 #include <ranges>
 #include <utility>
 
-#include <QKeyEvent>
+#include <QMouseEvent>
 #include <QPointer>
 #include <QScrollBar>
 #include <QTextBlock>
@@ -14,6 +14,8 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/checks_progress.h"
+#include "gui/qt/panels/picture_panel.h"
+#include "gui/session/scenario_panels.h"
 #include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
@@ -26,22 +28,14 @@ constexpr double kPromptHeight = 32;
 constexpr double kTranscriptHeight = 180;
 constexpr double kLeastTranscriptHeight = 80;
 
-// Returns the prefix that all candidates share.
-QString common_start(const std::vector<std::string>& words) {
-  std::string common = words.front();
-  for (const std::string& word : words) {
-    const auto end = std::ranges::mismatch(common, word).in1;
-    common.erase(end, common.end());
-  }
-  return q(common);
-}
-
-bool is_request_for_data(const QString& line) {
+// Whether a request is sent for what it prints. Scenario has the result of a transaction.
+bool is_request_for_data(const QString& line, bool lists_results) {
   const auto command = script::parse_command_text("", line.toStdString());
   const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
   if (plain == nullptr || plain->row->begin == nullptr) return false;
   const std::string_view name = plain->row->name;
   if (name == "put" || name == "del") return plain->arguments.is_on("--prev-kv");
+  if (name == "txn") return !lists_results;
   return name != "compaction" && name != "watch";
 }
 
@@ -68,73 +62,6 @@ LineLook look_of(ConsoleLine::Kind kind) {
 
 }  // namespace
 
-CommandLine::CommandLine(Session* session, QWidget* parent) : QLineEdit(parent), session_(session) {
-  setPlaceholderText(phrase("put hello world1, or help"));
-  setAccessibleName(phrase("command line"));
-  connect(this, &QLineEdit::returnPressed, this, [this] {
-    const QString line = text();
-    clear();
-    recalled_ = -1;
-    if (!line.trimmed().isEmpty()) Q_EMIT entered(line);
-  });
-}
-
-bool CommandLine::event(QEvent* event) {
-  if (event->type() == QEvent::KeyPress) {
-    const auto* key = static_cast<QKeyEvent*>(event);
-    if (key->key() == Qt::Key_Tab && !text().isEmpty()) {
-      complete();
-      return true;
-    }
-  }
-  return QLineEdit::event(event);
-}
-
-void CommandLine::complete() {
-  const std::string before = text().left(cursorPosition()).toStdString();
-  const script::Completion found = script::complete(before, session_->names());
-  if (found.words.empty()) {
-    if (!found.hint.empty()) Q_EMIT candidates(q(found.hint));
-    return;
-  }
-  QString filled = q(std::string_view(before).substr(0, found.begin)) + common_start(found.words);
-  if (found.words.size() == 1) {
-    filled = filled + u" "_s;
-  } else {
-    QStringList completions;
-    for (const std::string& word : found.words) completions << q(word);
-    Q_EMIT candidates(completions.join(u"  "_s));
-  }
-  const QString rest = text().mid(cursorPosition());
-  setText(filled + rest);
-  setCursorPosition(static_cast<int>(filled.size()));
-}
-
-void CommandLine::recall(int by) {
-  const QStringList& typed = session_->typed();
-  if (typed.isEmpty()) return;
-  const qsizetype from = recalled_ < 0 ? typed.size() : recalled_;
-  recalled_ = std::clamp<qsizetype>(from + by, 0, typed.size());
-  if (recalled_ == typed.size()) {
-    recalled_ = -1;
-    clear();
-  } else {
-    setText(typed[recalled_]);
-  }
-}
-
-void CommandLine::keyPressEvent(QKeyEvent* event) {
-  if (event->key() == Qt::Key_Up) {
-    recall(-1);
-  } else if (event->key() == Qt::Key_Down) {
-    recall(1);
-  } else {
-    QLineEdit::keyPressEvent(event);
-    // QLineEdit passes Enter on to its parents, where it would count as a second key after the command.
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) event->accept();
-  }
-}
-
 void ConsoleLog::to_end() {
   verticalScrollBar()->setValue(verticalScrollBar()->maximum());
 }
@@ -149,8 +76,9 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
     : BackgroundWidget(theme, {Color::Card, Color::Line, 8}, parent),
       session_(session),
       log_(new ConsoleLog(this)),
+      prompt_row_(new QWidget(this)),
       prompt_(new Label(theme, Face::Mono, Color::Accent, this, u">"_s)),
-      line_(new CommandLine(session, this)),
+      line_(new PromptLine(session, theme, parent, this)),
       run_(new Button(theme, Button::Kind::Link, Icon::Play, phrase("Run"), this)),
       summary_(new ElidedLabel(theme, Face::MonoDense, Color::Muted, this)),
       toggle_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
@@ -158,12 +86,16 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
       waiting_(new ElidedLabel(theme, Face::MonoDense, Color::Warn, this)),
       cancel_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Cancel"), this)) {
   lay_out();
-  setFocusProxy(line_);
+  prompt_row_->setFocusProxy(line_);
+  prompt_row_->setBackgroundRole(QPalette::Base);
+  run_->setFocusPolicy(Qt::NoFocus);
   connect(run_, &QAbstractButton::clicked, line_, &QLineEdit::returnPressed);
-  connect(line_, &QLineEdit::textChanged, this,
-          [this](const QString& text) { run_->setVisible(!text.isEmpty()); });
+  connect(line_, &QLineEdit::textChanged, this, [this](const QString& text) {
+    run_->setVisible(!text.isEmpty());
+    toggle_->setVisible(text.isEmpty() || !is_in_scenario());
+  });
   connect(toggle_, &QAbstractButton::clicked, this, [this] { show_transcript(log_->isHidden()); });
-  connect(line_, &CommandLine::entered, this, [this](const QString& line) {
+  connect(line_, &PromptLine::entered, this, [this](const QString& line) {
     session_->input().submit(line, [panel = QPointer<ConsolePanel>(this), line] {
       if (panel != nullptr) panel->run_line(line);
     });
@@ -178,10 +110,6 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
   log_->setFrameShape(QFrame::NoFrame);
   log_->setAccessibleName(phrase("console"));
   connect(session_, &Session::console_changed, this, &ConsolePanel::follow_console);
-  connect(line_, &CommandLine::candidates, this, [this](const QString& message) {
-    log()->appendPlainText(message);
-    summary_->setText(message);
-  });
   restyle();
   on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
   make_bars_thin(*log_);
@@ -193,17 +121,21 @@ void ConsolePanel::lay_out() {
   column->setSizeConstraint(QLayout::SetNoConstraint);
   column->addWidget(grip_);
   column->addWidget(log_, 1);
-  auto* row = new_row(nullptr, 4, {8, 3, 4, 2});
-  row->addWidget(prompt_);
-  row->addWidget(line_, 1);
-  row->addWidget(run_);
+  column->addWidget(prompt_row_);
+  auto* rows = new_row(prompt_row_, 4, {8, 3, 4, 2});
+  input_row_ = new_row(nullptr, 4);
+  status_row_ = new_row(nullptr, 4);
+  rows->addLayout(input_row_, 1);
+  rows->addLayout(status_row_, 1);
+  input_row_->addWidget(prompt_);
+  input_row_->addWidget(line_, 1);
+  input_row_->addWidget(run_);
   for (ElidedLabel* label : {summary_, waiting_}) {
-    row->addWidget(label, 1);
+    status_row_->addWidget(label, 1);
     label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
   }
-  add_all(row, {cancel_, new ChecksProgress(session_, theme_, this), toggle_});
-  column->addLayout(row);
+  add_all(status_row_, {cancel_, new ChecksProgress(session_, theme_, this), toggle_});
   for (Button* button : {toggle_, run_, cancel_}) button->set_compact(true);
   run_->hide();
   cancel_->setFocusPolicy(Qt::NoFocus);
@@ -217,8 +149,15 @@ void ConsolePanel::show_transcript(bool shown) {
   log_->setVisible(shown);
   grip_->setVisible(shown);
   show_waiting();
-  toggle_->set_label(Icon::None, shown ? phrase("Hide console") : phrase("Show console"));
+  const char* label = is_in_scenario() ? "Console" : "Show console";
+  toggle_->set_label(Icon::None, phrase(shown ? "Hide console" : label));
+  set_wanted(is_wanted_);
   fit();
+}
+
+void ConsolePanel::set_wanted(bool is_wanted) {
+  is_wanted_ = is_wanted;
+  setVisible(is_in_scenario() ? shows_transcript() : is_wanted);
 }
 
 void ConsolePanel::fit() {
@@ -243,12 +182,38 @@ void ConsolePanel::mouseMoveEvent(QMouseEvent* event) {
   fit();
 }
 
-// The panels show what a command that advances the run did, so its trace does not open the transcript.
 void ConsolePanel::run_line(const QString& line) {
-  const std::size_t before = session_->position();
-  session_->execute_typed(line.toStdString());
-  const bool is_query = session_->position() == before || is_request_for_data(line);
-  if (log_->isHidden() && is_query && has_long_answer()) show_transcript(true);
+  ScenarioPanels& scenario = session_->scenario_panels();
+  const std::string typed = line.toStdString();
+  if (is_in_scenario()) scenario.apply("scenario prompt " + typed);
+  const CursorPosition before = session_->stand();
+  is_answering_ = true;
+  const bool is_done = session_->execute_typed(typed);
+  is_answering_ = false;
+  const bool has_stepped = session_->stand() != before;
+  if (is_in_scenario() && !is_done && !has_stepped && line.trimmed().contains(u'\n')) {
+    scenario.apply("scenario draft " + typed);
+    if (scenario.lines_model().draft) return scenario_->setFocus();
+  }
+  if (!shows_transcript()) show_answer(line, has_stepped);
+}
+
+// The panels show what a command that advances the run did, so its trace opens nothing.
+void ConsolePanel::show_answer(const QString& line, bool has_stepped) {
+  QStringList answer;
+  for (const ConsoleLine& one : session_->console() | std::views::reverse) {
+    if (one.kind == ConsoleLine::Kind::Command) break;
+    answer = one.text.split(u'\n') + answer;
+  }
+  const bool has_failed = !session_->error_message().isEmpty();
+  const bool is_listed = is_in_scenario() && !has_failed && line.startsWith(u"scenario");
+  const bool is_query = !has_stepped || is_request_for_data(line, is_in_scenario());
+  if (is_listed || !is_query) return;
+  if (answer.size() > 2) return show_transcript(true);
+  // At the bottom of the window, the summary has room for a short answer.
+  if (is_in_scenario() && !has_stepped)
+    line_->card()->show_message(visible_text(answer.join(u'\n')),
+                                has_failed ? Color::Bad : Color::Text);
 }
 
 void ConsolePanel::show_waiting() {
@@ -260,16 +225,7 @@ void ConsolePanel::show_waiting() {
   waiting_->setToolTip(u"<pre>"_s + labels.join(u'\n').toHtmlEscaped() + u"</pre>"_s);
   waiting_->setVisible(waits);
   cancel_->setVisible(waits);
-  summary_->setVisible(!waits && !shows_transcript());
-}
-
-bool ConsolePanel::has_long_answer() const {
-  qsizetype count = 0;
-  for (const ConsoleLine& line : session_->console() | std::views::reverse) {
-    if (line.kind == ConsoleLine::Kind::Command) break;
-    count += line.text.count(u'\n') + 1;
-  }
-  return count > 2;
+  summary_->setVisible(!waits && !shows_transcript() && !is_in_scenario());
 }
 
 void ConsolePanel::show_summary() {
@@ -323,6 +279,7 @@ void ConsolePanel::follow_console() {
     log_->clear();
   }
   if (shows_transcript()) append_new();
+  if (line_->text().isEmpty()) line_->card()->hide();
   fit();
   show_summary();
 }

@@ -1,42 +1,22 @@
-// The console is where commands are typed, and where every click appears as a command. It is one line high and shows
-// the last command and its result beside the prompt, until the user opens the transcript. Input that waits for long
-// work is listed there too.
+// The console is where commands are typed, and where every click appears as a command. Its prompt is the last row of
+// Scenario while that panel is shown. Otherwise it is at the bottom of the window, beside the last command and its
+// result. The transcript opens at the bottom, for a command that only prints or on request.
+//   in: console_panel.cc, prompt_place.cc (moving the prompt)
 #pragma once
 
 #include <optional>
 
-#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QWidget>
 
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/qt/panels/prompt_line.h"
 #include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 
-// A line with history (Up, Down) and completion (Tab): one candidate is filled in, several are listed.
-class CommandLine : public QLineEdit {
-  Q_OBJECT
-
- public:
-  CommandLine(Session* session, QWidget* parent);
-
- Q_SIGNALS:
-  void candidates(const QString& text);
-  void entered(const QString& line);
-
- protected:
-  bool event(QEvent* event) override;
-  void keyPressEvent(QKeyEvent* event) override;
-
- private:
-  void complete();
-  void recall(int by);
-
-  Session* session_;
-  qsizetype recalled_ = -1;  // in session().typed(); -1 = the line being written
-};
+class PicturePanel;
 
 // Keeps the last line in view when it is resized, unless the user has scrolled back.
 class ConsoleLog : public QPlainTextEdit {
@@ -53,7 +33,18 @@ class ConsolePanel : public BackgroundWidget {
  public:
   ConsolePanel(Session* session, const Theme* theme, QWidget* parent);
 
-  CommandLine* line() { return line_; }
+  // From now on, the prompt stands in this panel whenever it is visible.
+  void follow_scenario(PicturePanel* scenario);
+  // Call it when the panels may have moved.
+  void place_prompt();
+  bool is_in_scenario() const { return prompt_row_->parentWidget() != this; }
+  // A lecture hides the console until it is used.
+  void set_wanted(bool is_wanted);
+  // Whether the error of the current command is shown here.
+  bool shows_errors() const { return !isHidden() || is_answering_; }
+
+  QWidget* prompt_row() { return prompt_row_; }
+  PromptLine* line() { return line_; }
   QPlainTextEdit* log() {
     append_new();
     return log_;
@@ -82,22 +73,29 @@ class ConsolePanel : public BackgroundWidget {
   void run_line(const QString& line);
   void show_summary();
   void show_waiting();
-  bool has_long_answer() const;
+  void show_answer(const QString& line, bool has_stepped);
+  void move_prompt(bool to_scenario);
   void follow_console();
   void append_new();
   void restyle();
 
   Session* session_;
   ConsoleLog* log_;
+  QWidget* prompt_row_;
+  QBoxLayout* input_row_ = nullptr;
+  QBoxLayout* status_row_ = nullptr;
   Label* prompt_;
-  CommandLine* line_;
+  PromptLine* line_;
   Button* run_;
   ElidedLabel* summary_;
   Button* toggle_;
   QWidget* grip_;
   ElidedLabel* waiting_;
   Button* cancel_;
-  int dragged_height_ = 0;  // 0 until the user has resized the transcript
+  PicturePanel* scenario_ = nullptr;
+  bool is_wanted_ = true;
+  bool is_answering_ = false;  // a typed command is running
+  int dragged_height_ = 0;     // 0 until the user has resized the transcript
   std::optional<int>
       drag_base_;  // the height plus the pointer's y on the screen, when the grip was pressed
   bool shows_help_ = false;  // the last command's output is a page to read

@@ -43,6 +43,10 @@ class PicturePanel : public QAbstractScrollArea {
   // The explainer adds to the scene what the panel of this name needs.
   void set_name(std::string name) { name_ = std::move(name); }
   void hide_bars();
+  // For a widget that lies over the panel's lower edge. units: pixels
+  void leave_room_below(int height) {
+    if (viewportMargins().bottom() != height) setViewportMargins(0, 0, 0, height);
+  }
   // For a view whose picture is exactly as large as the panel and scrolls through its ViewState.
   void set_fits() {
     fits_ = true;

@@ -45,6 +45,7 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   make_scenario_panels();
   make_other_panels();
   connect_parts();
+  console_->follow_scenario(qobject_cast<PicturePanel*>(panel(q(kScenarioPanel))));
   has_guide_ = session_->lab().has_guide();
   shown_run_ = session_->current_run().id;
   reset_layout();
@@ -63,6 +64,8 @@ void WindowShell::connect_parts() {
        &Session::console_changed, &Session::explanation_changed, &Session::lab_changed},
       [this] { follow_evidence(); });
   connect(dock_area_, &DockArea::plan_changed, this, [placement] { placement->mark(); });
+  connect(dock_area_, &DockArea::plan_changed, console_, &ConsolePanel::place_prompt,
+          Qt::QueuedConnection);
   connect(headline_, &Headline::evidence_requested, this, &WindowShell::show_offered_evidence);
   for (const auto signal :
        {&Session::history_changed, &Session::runs_changed, &Session::cursor_moved}) {
@@ -120,7 +123,7 @@ void WindowShell::fit_bars() {
   // Below this height, the timeline would leave the picture less than two thirds of the window.
   constexpr double kTimelineFrom = 600;  // units: pixels at 100 %
   timeline_->setVisible(!is_presenting_ || height() >= whole(*theme_, kTimelineFrom));
-  console_->setVisible(!is_presenting_ || console_->isAncestorOf(window()->focusWidget()));
+  console_->set_wanted(!is_presenting_ || console_->isAncestorOf(window()->focusWidget()));
 }
 
 void WindowShell::toggle_why() {
@@ -184,7 +187,7 @@ std::vector<QWidget*> WindowShell::focus_ring() const {
     if (front != nullptr && !front->isHidden()) ring.push_back(front);
   }
   if (!timeline_->isHidden()) ring.push_back(timeline_);
-  ring.push_back(console_);
+  ring.push_back(console_->prompt_row());
   return ring;
 }
 
@@ -197,13 +200,14 @@ QWidget* WindowShell::main_part() {
   return ring.front() == panel(q(kScenarioPanel)) ? ring[1] : ring.front();
 }
 
-void WindowShell::focus_next_panel() {
-  const std::vector<QWidget*> ring = focus_ring();
+void WindowShell::focus_next_panel(bool is_backward) {
+  std::vector<QWidget*> ring = focus_ring();
+  if (is_backward) std::ranges::reverse(ring);
   const QWidget* focus = QApplication::focusWidget();
   const auto at = std::ranges::find_if(
       ring, [focus](const QWidget* one) { return one == focus || one->isAncestorOf(focus); });
   QWidget* next = at == ring.end() || at + 1 == ring.end() ? ring.front() : *(at + 1);
-  next->show();
+  if (next == console_->prompt_row()) console_->set_wanted(true);
   next->setFocus(Qt::TabFocusReason);
   frame_focus();
 }
@@ -216,13 +220,13 @@ void WindowShell::frame_focus() {
 }
 
 void WindowShell::focus_console() {
-  console_->show();
+  console_->set_wanted(true);
   window()->activateWindow();
   console_->line()->setFocus();
 }
 
 void WindowShell::type_in_console(const QString& text) {
-  CommandLine* line = console_->line();
+  PromptLine* line = console_->line();
   line->setText(text);
   focus_console();
   const qsizetype from = text.indexOf(u' ') + 1;

@@ -93,7 +93,7 @@ class WindowShell : public QWidget {
   // The widget that has the focus by default.
   QWidget* main_part();
   // Cycles through the visible panels in reading order, then the timeline and the console.
-  void focus_next_panel();
+  void focus_next_panel(bool is_backward = false);
   // Frames the part that has the focus, for as long as it has it.
   void frame_focus();
   // Gives the focus to the console's line, which the Lecture layout shows only then.

@@ -77,7 +77,7 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
   continue_->setToolTip(phrase("Continue: run forward to the next breakpoint (F5)"));
   granularity_->setToolTip(phrase("Step granularity: how far Step and Back go"));
   add_all(row_, {reverse_, back_, play_, speed_, step_, granularity_, continue_, run_to_});
-  add_form_buttons();
+  add_form_buttons(session);
   for (Button* button : buttons()) button->set_compact(true);
   speed_->set_compact(true);
   for (int i = 0; i < views_->count(); ++i) views_->part(i)->set_compact(true);
@@ -91,12 +91,17 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
   on_events(this, {QEvent::Resize, QEvent::PaletteChange, QEvent::FontChange}, [this] { fit(); });
 }
 
-void ToolBar::add_form_buttons() {
+void ToolBar::add_form_buttons(Session* session) {
   for (const scene::RequestMenuEntry& entry : scene::request_menu()) {
     if (entry.starts_group) request_menu_->addSeparator();
     request_menu_->addAction(phrase(entry.label) + u'\u2026', this,
                              [this, id = q(entry.form)] { Q_EMIT form_requested(id); });
   }
+  request_menu_->addSeparator();
+  request_menu_->addAction(phrase("Restart a member\u2026"), this,
+                           [this] { Q_EMIT form_requested(QStringLiteral("restart")); });
+  request_menu_->addAction(phrase("Heal all partitions"), this,
+                           [session] { session->attempt(QStringLiteral("heal")); });
   connect(request_, &QAbstractButton::clicked, this,
           [this] { drop_down(*request_menu_, *request_); });
   row_->addWidget(request_);

@@ -50,7 +50,7 @@ class ToolBar : public QWidget {
   QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
  private:
-  void add_form_buttons();
+  void add_form_buttons(Session* session);
   void fit();
   void show_all_labels();
   std::vector<Button*> buttons() const;

@@ -237,22 +237,4 @@ const Choice* find_choice(const std::vector<Choice>& rows, const std::string& ke
   return nullptr;
 }
 
-std::vector<Choice> fault_choices(const sim::World& world) {
-  std::vector<Choices> members;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    members.push_back(choices_for(world, {.kind = On::Member, .member = no}));
-  }
-  std::vector<Choice> out;
-  for (Choice row : {Choice{.icon = Icon::Clock, .label = "Clock"},
-                     Choice{.icon = Icon::Warn, .label = "Disk, process and link faults"}}) {
-    for (const Choices& member : members) {
-      for (const Choice& own : member.rows) {
-        if (!own.more.empty() && own.icon == row.icon) row.more.push_back(own);
-      }
-    }
-    if (!row.more.empty()) out.push_back(std::move(row));
-  }
-  return out;
-}
-
 }  // namespace orrery::scene

@@ -37,7 +37,4 @@ std::vector<Choice> menu_rows(std::vector<Choice> rows);
 // Finds the action with this shortcut key, including in submenus. Null if there is none.
 const Choice* find_choice(const std::vector<Choice>& rows, const std::string& key);
 
-// The faults that have no form (clock, lasting faults), each with a submenu of targets.
-std::vector<Choice> fault_choices(const sim::World& world);
-
 }  // namespace orrery::scene

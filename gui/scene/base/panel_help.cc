@@ -39,8 +39,9 @@ constexpr std::array kParts{
             "The causes of what is selected, or of what the headline says, each tested by a "
             "replay. Click a link to go there."},
     PartRow{"scenario",
-            "The commands of this run, each with its result. Change, move or delete one, and the "
-            "later ones play again."},
+            "The commands of this run, each with its result. Type the next one in the last row. "
+            "Change, move or delete one, and the later ones play again. A faint result with a "
+            "clock comes after the current step."},
     PartRow{"outcomes",
             "What a client gets if one fault strikes at each moment of a request. Click or drag in "
             "a row to try that fault."},

@@ -15,12 +15,16 @@
 namespace orrery::scene {
 
 struct ScenarioRow {
-  std::uint64_t id = 0;  // of its line
-  std::string label;     // "3", or "3a"
-  std::string text;
+  std::uint64_t id = 0;      // of its line
+  std::string label;         // "3", or "3a"
+  std::string text;          // the command
+  std::string wording = {};  // what is shown in its place, until the user edits it
+  bool is_sentence = false;  // the wording is no command
   std::string result = {};
   std::string earlier = {};  // the result before the last edit, if it was another
   bool is_bad = false;
+  bool is_ahead = false;          // the line begins after the cursor
+  bool has_later_result = false;  // its result is not yet true at the cursor
   bool is_cluster = false;
   bool is_aside = false;  // it takes no steps, as a comment or a mark
   bool is_fault = false;
@@ -53,9 +57,8 @@ struct ScenarioModel {
   std::vector<std::string> offered;
   std::string notice;
   bool is_editable = true;
+  bool is_mapped = false;  // any row with a result may turn out to differ
   bool can_undo = false;
-  bool can_redo = false;
-  bool is_copied = false;
 };
 
 struct MapMenuEntry {

@@ -1,4 +1,5 @@
-// Draws the lines of a scenario, each with its result.
+// Draws the lines of a scenario, each with its result. A row's height depends on neither the selection nor the cursor,
+// so that a click moves nothing. The front end puts its prompt below the picture.
 #include <algorithm>
 #include <utility>
 
@@ -21,6 +22,17 @@ std::string line_action(std::string_view verb, const ScenarioRow& row) {
 Color line_color(const ScenarioRow& row) {
   if (row.is_fault) return Color::Bad;
   return row.is_aside ? Color::Muted : Color::Text;
+}
+
+// Fades what was drawn since `first`, because it has not happened yet.
+void fade_from(Picture& picture, std::size_t first) {
+  for (std::size_t i = first; i < picture.shapes.size(); ++i) picture.shapes[i].alpha = 0.5;
+}
+
+std::string row_name(const ScenarioRow& row) {
+  std::string out = text("{}. {}", row.label, row.wording);
+  if (!row.result.empty()) out += (row.has_later_result ? ": later, " : ": ") + row.result;
+  return row.earlier.empty() ? out : out + "; was: " + row.earlier;
 }
 
 class ScenarioList {
@@ -108,38 +120,34 @@ class ScenarioList {
     return flow;
   }
 
-  static void add_tools(TextFlow& flow, const ScenarioRow& row) {
-    flow.new_line(2);
-    flow.link("Edit", "Edit this line", line_action("scenario edit", row));
-    flow.icon_link(Icon::Plus, "Insert a line below", text("scenario insert below=@{}", row.id));
-    if (!row.is_cluster)
-      flow.icon_link(Icon::Cross, "Delete this line", line_action("scenario delete", row));
+  void add_result(TextFlow& flow, const ScenarioRow& one) const {
+    flow.new_line();
+    const std::size_t first = flow.picture().shapes.size();
+    if (one.has_later_result && !one.result.empty()) {
+      flow.picture().icon(Icon::Clock, {px(kScenarioNumbers - 13), flow.height() + px(9)}, px(11),
+                          Color::Text, 1.4);
+    }
+    flow.struck(one.earlier);
+    flow.words(one.result, one.is_bad && !one.has_later_result ? Color::Bad : Color::Muted,
+               one.is_bad ? Face::DenseStrong : Face::Dense);
+    if (one.has_later_result) fade_from(flow.picture(), first);
+    if (!one.has_client) return;
+    flow.link("Why?", text("Why this result of line {}?", one.label),
+              line_action("scenario why", one));
+    if (model_.is_mapped) add_map_link(flow, one);
   }
 
-  void add_result(TextFlow& flow, std::size_t index) const {
-    const ScenarioRow& one = model_.rows[index];
-    flow.new_line();
-    flow.struck(one.earlier);
-    flow.words(one.result, one.is_bad ? Color::Bad : Color::Muted,
-               one.is_bad ? Face::DenseStrong : Face::Dense);
-    if (one.has_client && (one.is_bad || model_.selected == index))
-      flow.link("Why?", "Why this result?", line_action("scenario why", one));
-    if (one.can_follow && model_.selected == index) {
-      flow.link("Follow", "Follow this request through the code",
-                line_action("scenario follow", one));
-    }
-    if (one.can_differ && one.is_on_map) {
+  // It has its place before the map has found out.
+  static void add_map_link(TextFlow& flow, const ScenarioRow& one) {
+    const std::size_t first = flow.picture().shapes.size();
+    if (!one.can_differ) {
+      flow.words("can end otherwise", Color::Text, Face::DenseStrong);
+      flow.picture().shapes.resize(first);
+    } else if (one.is_on_map) {
       flow.say("can end otherwise", Color::Text, Face::DenseStrong);
-    } else if (one.can_differ) {
+    } else {
       flow.link("can end otherwise", "Show how this line can end otherwise",
                 line_action("outcomes subject", one));
-    }
-    if (model_.tried == index) {
-      flow.new_line(3);
-      flow.button("Keep", "scenario keep", true);
-      flow.button("Discard", "scenario discard", false);
-    } else if (model_.selected == index && model_.is_editable) {
-      add_tools(flow, one);
     }
   }
 
@@ -148,8 +156,9 @@ class ScenarioList {
     const double left = px(kScenarioNumbers + (one.is_waiting ? 10 : 0));
     TextFlow flow(scene_, canvas_, left, canvas_.width() - px(kScenarioMargin + 2));
     flow.new_line(5);
-    flow.words(one.text, line_color(one), Face::MonoDense);
-    add_result(flow, index);
+    flow.words(one.wording, line_color(one), one.is_sentence ? Face::Dense : Face::MonoDense);
+    if (one.is_ahead) fade_from(flow.picture(), 0);
+    add_result(flow, one);
     flow.new_line(5);
     const Rect area(0, 0, canvas_.width() - px(kScenarioMargin), flow.height());
     Picture& picture = flow.picture();
@@ -169,9 +178,7 @@ class ScenarioList {
     picture.items.insert(
         picture.items.begin(),
         {.area = area,
-         .name = text("{}. {}{}{}{}{}", one.label, one.text, one.result.empty() ? "" : ": ",
-                      one.result, one.earlier.empty() ? "" : "; was: " + one.earlier,
-                      is_selected ? kRelatedSuffix : ""),
+         .name = row_name(one) + (is_selected ? kRelatedSuffix : ""),
          .view_action = text("{} top={}", line_action("scenario line", one), first_ + 1),
          .drag = line_action("scenario drag", one),
          .drop = text("onto=@{} top={}", one.id, first_ + 1)});
@@ -203,20 +210,29 @@ void add_links_to_changes(TextFlow& flow, const ScenarioModel& model) {
   if (count > 0) flow.new_line(3);
 }
 
-// The arrows are in the footer, so that they stay under the pointer while their line moves.
-void add_arrows(TextFlow& flow, const std::vector<ScenarioRow>& rows, std::size_t index) {
-  const bool can_rise = index > 0 && !rows[index - 1].is_cluster;
-  flow.icon_link(Icon::Up, "Move this line up",
-                 can_rise ? line_action("scenario up", rows[index]) : "");
-  flow.icon_link(Icon::Down, "Move this line down",
-                 index + 1 < rows.size() ? line_action("scenario down", rows[index]) : "");
-  flow.words("Move line " + rows[index].label, Color::Muted);
-  flow.new_line(3);
-}
-
 // Whether the selected line can be moved and deleted.
 bool has_loose_selection(const ScenarioModel& model) {
   return model.is_editable && model.selected && !model.rows[*model.selected].is_cluster;
+}
+
+// The tools of the selected line are always there, so that none can appear under the pointer.
+void add_line_tools(TextFlow& flow, const ScenarioModel& model) {
+  const std::size_t index = model.selected.value_or(0);
+  const bool has_line = model.selected && !model.draft;
+  const auto action = [&](bool is_offered, std::string_view verb) {
+    return has_line && is_offered ? line_action(verb, model.rows[index]) : "";
+  };
+  const bool is_loose = has_loose_selection(model);
+  const bool can_rise = is_loose && index > 0 && !model.rows[index - 1].is_cluster;
+  flow.link("Edit", "Edit this line", action(model.is_editable, "scenario edit"));
+  flow.icon_link(Icon::Plus, "Insert a line below", action(model.is_editable, "scenario below"));
+  flow.icon_link(Icon::Up, "Move this line up", action(can_rise, "scenario up"));
+  flow.icon_link(Icon::Down, "Move this line down",
+                 action(is_loose && index + 1 < model.rows.size(), "scenario down"));
+  flow.icon_link(Icon::Cross, "Delete this line", action(is_loose, "scenario delete"));
+  flow.link("Follow", "Follow this request through the code",
+            action(has_line && model.rows[index].can_follow, "scenario follow"));
+  flow.link("Undo", "Undo the last edit", model.can_undo ? "scenario undo" : "");
 }
 
 TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const Canvas& canvas) {
@@ -231,15 +247,13 @@ TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const C
               "Add what came later: " + joined(model.offered, "; "), "scenario replay");
     flow.new_line(3);
   }
-  if (has_loose_selection(model) && !model.tried && !model.draft)
-    add_arrows(flow, model.rows, *model.selected);
-  if (model.is_editable)
-    flow.field({.verb = "scenario add", .placeholder = "Add a line, or paste several"}, false);
-  flow.new_line(3);
-  flow.link(model.is_copied ? "Copied" : "Copy", "Copy the scenario as a script", "scenario copy");
-  if (model.can_undo) flow.link("Undo", "Undo the last edit", "scenario undo");
-  if (model.can_redo && !model.can_undo) flow.words("Undo", Color::Muted, Face::DenseStrong);
-  if (model.can_redo) flow.link("Redo", "Make that edit again", "scenario redo");
+  if (model.tried) {
+    flow.button("Keep", "scenario keep", true);
+    flow.button("Discard", "scenario discard", false);
+    flow.words("the fault of line " + model.rows[*model.tried].label, Color::Muted);
+    flow.new_line(5);
+  }
+  add_line_tools(flow, model);
   flow.new_line(4);
   return flow;
 }

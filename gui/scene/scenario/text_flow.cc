@@ -62,14 +62,13 @@ void TextFlow::struck(const std::string& text) {
 }
 
 void TextFlow::link(const std::string& label, const std::string& name, const std::string& action) {
-  picture_.item({.area = words(label, Color::Accent, Face::DenseStrong),
-                 .name = name,
-                 .view_action = action});
+  const Rect at = words(label, action.empty() ? Color::Wire : Color::Accent, Face::DenseStrong);
+  if (!action.empty()) picture_.item({.area = at, .name = name, .view_action = action});
 }
 
 void TextFlow::icon_link(Icon icon, const std::string& name, const std::string& action) {
   const Rect at = take(px(kFlowLine), px(kFlowLine));
-  picture_.icon(icon, at.centre(), px(12), action.empty() ? Color::Line : Color::Accent, 1.8);
+  picture_.icon(icon, at.centre(), px(12), action.empty() ? Color::Wire : Color::Accent, 1.8);
   if (!action.empty()) picture_.item({.area = at, .name = name, .view_action = action});
 }
 

@@ -21,8 +21,8 @@ class TextFlow {
   // The same, and it is an item.
   void say(const std::string& text, Color color, Face face = Face::Dense);
   void struck(const std::string& text);
-  void link(const std::string& label, const std::string& name, const std::string& action);
   // Without an action, it is dimmed and only keeps its place.
+  void link(const std::string& label, const std::string& name, const std::string& action);
   void icon_link(Icon icon, const std::string& name, const std::string& action);
   void button(const std::string& label, const std::string& action, bool is_on,
               bool opens_menu = false);

@@ -106,7 +106,7 @@ TEST_F(Workspace, AFormExplainsABadValueAndRunsNothing) {
 
 TEST_F(Workspace, TheErrorOfAFormsCommandIsShownInTheFormOrTheConsole) {
   run({"until leader != none"});
-  choose(u"Client"_s, u"Get"_s);
+  request(u"Get"_s);
   set(u"revision"_s, u"999"_s);
   QTest::mouseClick(form()->submit_button(), Qt::LeftButton);
   user_.settle();
@@ -263,7 +263,7 @@ TEST_F(Workspace, AWorkloadACrashDuringCompactionAndARewindCanAllBeDoneFromTheGu
   choose(u"File"_s, u"New cluster with options"_s);
   set(u"size"_s, u"5"_s);
   submit();
-  choose(u"Client"_s, u"Sample workload"_s);
+  request(u"Sample workload"_s);
   submit();
   const std::uint32_t leader = session().shown_member();
   EXPECT_EQ(member(leader).watches.watchers().size(), 50U);
@@ -313,7 +313,7 @@ TEST_F(Workspace, ReproducingTheLostDeleteEventBugTakesAtMostTwentyGuiActions) {
   submit();
   open_form(u"put"_s);
   submit();
-  choose(u"Client"_s, u"Delete"_s);
+  request(u"Delete"_s);
   submit();
   open_form(u"compact"_s);
   set(u"batch"_s, u"1"_s);

@@ -47,6 +47,19 @@ class ScenarioByHand : public ::testing::Test {
     QTest::mouseRelease(window, Qt::LeftButton, {}, to);
     wait();
   }
+  ConsolePanel& console() { return *user.window().shell().console(); }
+  void enter(const char* line) {
+    user.enter(QString::fromUtf8(line));
+    wait();
+  }
+  // Where each row is.
+  std::vector<double> row_tops() {
+    std::vector<double> out;
+    for (const Item& item : panel("scenario").picture().items) {
+      if (!item.drag.empty()) out.push_back(item.area.top());
+    }
+    return out;
+  }
   std::string script() { return user.session().scenario_panels().script(); }
 
   WindowDriver user{QSize(1366, 768)};
@@ -67,6 +80,93 @@ TEST_F(ScenarioByHand, ChangesMovesPastesAndDeletesLines) {
               ::testing::MatchesRegex("cluster 5\nsettle\nput a 1\nrun 3s\n.*put b 2\nrun 1s\n"));
   for (int i = 0; i < 4; ++i) user.press(Qt::Key_Z, Qt::ControlModifier);
   EXPECT_EQ(script(), "cluster 3\nsettle\nput a 1\nrun 3s\nget a\n");
+}
+
+TEST_F(ScenarioByHand, ItsLastRowIsTheOnlyPromptAndKeepsTheCaret) {
+  PromptLine* line = console().line();
+  const QRect lines(panel("scenario").mapToGlobal(QPoint()), panel("scenario").size());
+  EXPECT_TRUE(lines.contains(QRect(line->mapToGlobal(QPoint()), line->size())));
+  EXPECT_TRUE(panel("scenario").picture().fields.empty());
+  EXPECT_FALSE(console().isVisible());
+
+  user.click(line);
+  QTest::keyClicks(line, QStringLiteral("crash n1"));
+  ASSERT_TRUE(line->card()->has_rows());
+  user.press(Qt::Key_Tab);
+  user.press(Qt::Key_Return);
+  enter("txn if value(\"a\") = \"1\" then put a 2 else get a");
+  EXPECT_THAT(script(), ::testing::HasSubstr("get a\ncrash n1 for 2s\ntxn"));
+  EXPECT_FALSE(console().shows_transcript());
+  enter("isolate n1");
+  EXPECT_THAT(line->card()->message().toStdString(), ::testing::HasSubstr("partition n1"));
+  enter("show members");
+  EXPECT_TRUE(console().shows_transcript());
+  EXPECT_TRUE(line->hasFocus());
+
+  user.window().show_view(WindowView::Source);
+  wait();
+  EXPECT_TRUE(line->isVisible());
+  EXPECT_FALSE(console().is_in_scenario());
+}
+
+TEST_F(ScenarioByHand, ALineGoesToTheEndUnlessTheUserHasSteppedBack) {
+  click("scenario", "3. put a 1");
+  enter("put b 1");
+  EXPECT_EQ(script(), "cluster 3\nsettle\nput a 1\nrun 3s\nget a\nput b 1\n");
+  EXPECT_EQ(user.session().branches().size(), 1U);
+  user.press(Qt::Key_Left);
+  EXPECT_TRUE(console().line()->placeholderText().contains(u"new branch"));
+  enter("crash n2");
+  EXPECT_EQ(user.session().branches().size(), 2U);
+}
+
+TEST_F(ScenarioByHand, APasteThatThePromptRefusesIsFixedInTheRows) {
+  user.click(console().line());
+  QApplication::clipboard()->setText(QStringLiteral("$ etcdctl put b 2\n$ etcdctl gte b"));
+  user.press(Qt::Key_V, Qt::ControlModifier);
+  user.press(Qt::Key_Return);
+  wait();
+  user.type(QStringLiteral("get b"));
+  EXPECT_THAT(script(), ::testing::EndsWith("put b 2\nget b\n"));
+}
+
+TEST_F(ScenarioByHand, AClickMovesNoRowAndUncoversNoControl) {
+  const std::vector<double> tops = row_tops();
+  const auto controls = [&] {
+    return std::ranges::count_if(panel("scenario").picture().items, [&](const Item& item) {
+      return item.area.top() < tops.back() + 60;
+    });
+  };
+  const auto count = controls();
+  for (const char* row : {"2. settle", "5. get a", "1. cluster", "3. put a 1"}) {
+    click("scenario", row);
+    EXPECT_EQ(row_tops(), tops) << row;
+    EXPECT_EQ(controls(), count) << row;
+  }
+}
+
+TEST_F(ScenarioByHand, IsEditedByKeysAlone) {
+  panel("scenario").setFocus();
+  user.press(Qt::Key_Tab);
+  ASSERT_TRUE(console().line()->hasFocus());
+  user.press(Qt::Key_Up, Qt::ControlModifier);
+  user.press(Qt::Key_Up, Qt::ControlModifier | Qt::ShiftModifier);
+  user.press(Qt::Key_Up, Qt::ControlModifier);
+  user.press(Qt::Key_F2);
+  user.type(QStringLiteral("put a 2"));
+  user.press(Qt::Key_F2, Qt::ShiftModifier);
+  user.type(QStringLiteral("del b"));
+  const std::string edited = "cluster 3\nsettle\nput a 2\ndel b\nget a\nrun 3s\n";
+  EXPECT_EQ(script(), edited);
+  user.press(Qt::Key_Z, Qt::ControlModifier);
+  EXPECT_NE(script(), edited);
+  user.press(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+  EXPECT_EQ(script(), edited);
+
+  console().line()->setFocus();
+  user.press(Qt::Key_F6);
+  user.press(Qt::Key_F6, Qt::ShiftModifier);
+  EXPECT_TRUE(console().line()->hasFocus());
 }
 
 TEST_F(ScenarioByHand, DragsAFaultAlongARowAndKeepsIt) {
@@ -98,7 +198,7 @@ TEST_F(ScenarioByHand, FindsAnOutcomeFromTheMenu) {
   wait();
   click("outcomes", "Find an outcome");
   click("outcomes", "takes effect");
-  click("scenario", "Why this result?");
+  click("scenario", "Why this result of line 4?");
   EXPECT_THAT(panel("why").picture().text_twin(), ::testing::HasSubstr("put"));
 }
 

@@ -49,23 +49,21 @@ TEST(Menus, TheRunMenuListsEveryConsoleCommand) {
   }
 }
 
-TEST(Menus, EachOfTheSixMenusHasItsExpectedEntries) {
+TEST(Menus, EachOfTheFiveMenusHasItsExpectedEntries) {
   WindowDriver driver;
   const std::map<QString, QStringList> expected{
       {u"File"_s,
        {u"New empty cluster"_s, u"Recent"_s, u"Save"_s, u"Save as\u2026"_s,
         u"Save as script\u2026"_s, u"Save picture\u2026"_s, u"Share: copy the run"_s, u"Quit"_s}},
       {u"Run"_s, {u"Step"_s, u"Back"_s, u"Play and pause"_s, u"Run to"_s, u"a new leader"_s}},
-      {u"Client"_s, {u"Put\u2026"_s, u"Watch\u2026"_s, u"Compact\u2026"_s}},
-      {u"Faults"_s,
-       {u"Crash a member\u2026"_s, u"Partition\u2026"_s, u"Clock"_s, u"Heal all links"_s}},
+      {u"Edit"_s, {u"Undo"_s, u"Redo"_s, u"Delete the line"_s}},
       {u"View"_s,
        {u"Overview"_s, u"Requests"_s, u"Storage"_s, u"Debugger"_s, u"Lecture"_s, u"Panels"_s,
         u"Dark"_s}},
       {u"Help"_s,
        {u"The book"_s, u"First lab"_s, u"Keyboard shortcuts"_s, u"Tour of the window"_s,
         u"About Orrery"_s}}};
-  EXPECT_EQ(driver.window().menuBar()->actions().size(), 6);
+  EXPECT_EQ(driver.window().menuBar()->actions().size(), 5);
   for (const auto& [title, labels] : expected) {
     QMenu* menu = menu_of(driver.window(), title);
     ASSERT_NE(menu, nullptr) << title.toStdString();
@@ -201,7 +199,7 @@ TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
 TEST(LongRun, ALongRunCommandShowsProgressAndEscapeStopsIt) {
   WindowDriver driver;
   driver.press(Qt::Key_F7);
-  CommandLine* line = driver.window().shell().console()->line();
+  PromptLine* line = driver.window().shell().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"run 2000000s"_s);
   QString shown;

@@ -120,13 +120,9 @@ TEST_F(WindowDetails, WhyTakesTheFocusAndGivesItBackAndTheFocusedPanelIsFramed) 
   EXPECT_EQ(visited.size(), 4);
 }
 
-TEST_F(WindowDetails, TheRunAndFaultsMenusAreShortAndNameEachFaultOnce) {
+TEST_F(WindowDetails, TheRunMenuIsShort) {
   run({"until leader != none", "crash n1"});
   EXPECT_LE(items_of(u"Run"_s).size(), 13);
-  const QStringList faults = labels_of(items_of(u"Faults"_s));
-  EXPECT_LE(faults.size(), 10);
-  for (const QString& fault : {u"Restart"_s, u"Partition"_s, u"Heal"_s})
-    EXPECT_EQ(faults.filter(fault, Qt::CaseInsensitive).size(), 1) << fault.toStdString();
 }
 
 TEST_F(WindowDetails, StepAndBackGoThroughTheMovesOfTheIntervalTree) {
@@ -175,8 +171,7 @@ TEST_F(WindowDetails, TheArrowKeysReachTheAnswerOfWhyBeforeItsScrollBar) {
 }
 
 TEST_F(WindowDetails, MenuItemsHaveDistinctAccessLetters) {
-  for (const QString& title :
-       {u"File"_s, u"Run"_s, u"Client"_s, u"Faults"_s, u"View"_s, u"Help"_s}) {
+  for (const QString& title : {u"File"_s, u"Edit"_s, u"Run"_s, u"View"_s, u"Help"_s}) {
     QStringList letters;
     const QList<QAction*> items = items_of(title);
     for (const QAction* item : items) letters << QKeySequence::mnemonic(item->text()).toString();

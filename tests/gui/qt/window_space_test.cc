@@ -104,7 +104,7 @@ TEST_F(WindowSpace, APinnedMemberStaysAndTheHeadlinesMemberIsOneClickAway) {
 
 TEST_F(WindowSpace, NoChoiceSquashesAForm) {
   run({"until leader != none"});
-  choose(u"Client"_s, u"Maintenance"_s);
+  request(u"Maintenance"_s);
   auto* operation = form()->findChild<QComboBox*>();
   for (int i = 0; i < operation->count(); ++i) {
     operation->setCurrentIndex(i);

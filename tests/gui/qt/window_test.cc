@@ -121,7 +121,7 @@ TEST_F(WindowTest, ADigitChoosesTheNumberedRowAndEnterPerformsIt) {
 }
 
 TEST_F(WindowTest, TypingInTheConsoleTriggersNoShortcutsAndEnterRunsTheLine) {
-  CommandLine* line = window_->shell().console()->line();
+  PromptLine* line = window_->shell().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"step 7"_s);
   EXPECT_EQ(session_->position(), 0U) << "no letter acted";
@@ -133,7 +133,7 @@ TEST_F(WindowTest, TypingInTheConsoleTriggersNoShortcutsAndEnterRunsTheLine) {
 }
 
 TEST_F(WindowTest, TabCompletesInTheConsole) {
-  CommandLine* line = window_->shell().console()->line();
+  PromptLine* line = window_->shell().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"part"_s);
   QTest::keyClick(line, Qt::Key_Tab);

@@ -66,6 +66,11 @@ class Workspace : public ::testing::Test {
     user_.choose(entry);
   }
 
+  void request(const QString& entry) {
+    click(window().tools().request());
+    user_.choose(entry);
+  }
+
   void choose_from_link(const QString& panel, const QString& entry) {
     click(card(panel).link());
     user_.choose(entry);

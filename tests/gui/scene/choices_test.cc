@@ -112,7 +112,6 @@ TEST(Choices, EveryContextMenuCommandOfEveryItemRunsWithoutError) {
       tried += expect_all_work(before, choices.rows);
     }
     EXPECT_GT(tried, 20U);
-    EXPECT_GT(expect_all_work(before, fault_choices(before.world())), 3U);
   }
 }
 

@@ -40,7 +40,6 @@ std::vector<Offer> offers_in(const sim::World& world) {
       collect(found.title, found.rows, out);
     }
   }
-  collect("Faults", fault_choices(world), out);
   return out;
 }
 

@@ -6,6 +6,7 @@
 
 #include "explain/narration/lock_holders.h"
 #include "gui/session/explainer.h"
+#include "gui/session/suggestions.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {
@@ -247,6 +248,54 @@ TEST_F(ScenarioPanelsTest, AKeptFaultKeepsItsBandsEdges) {
   EXPECT_THAT(rows()[2].result, HasSubstr("until just before"));
 }
 
+TEST_F(ScenarioPanelsTest, ARowSaysWhatTheUserMeant) {
+  on.type("cluster 3|settle|when n2:appended crash n1 for 2s|put a 1|run 3s|run 447ms500us");
+  on.type("user add bob:secret|user passwd bob other|get a --user=bob:other");
+  EXPECT_EQ(rows()[2].wording, "n1 crashes for 2 s, after n2 has the entry");
+  EXPECT_EQ(rows()[2].text, "when n2:appended crash n1 for 2s");
+  EXPECT_EQ(rows()[4].wording, "run 3s");
+  EXPECT_THAT(rows()[5].wording, ::testing::MatchesRegex("44[78] ms pass"));
+  EXPECT_EQ(rows()[6].wording, "user add bob:\u2022\u2022\u2022\u2022");
+  EXPECT_EQ(rows()[7].wording, "user passwd bob \u2022\u2022\u2022\u2022");
+  EXPECT_EQ(rows()[8].wording, "get a --user=bob:\u2022\u2022\u2022\u2022");
+  EXPECT_THAT(panels().script(), ::testing::Not(HasSubstr("secret")));
+}
+
+TEST_F(ScenarioPanelsTest, AResultThatIsNotYetTrueLooksLikeTheFuture) {
+  on.type("cluster 3|settle|watch a|get a|put a 1|run 1s");
+  const auto later = [&] {
+    std::string out;
+    for (const scene::ScenarioRow& row : rows()) out += row.has_later_result ? row.label : "";
+    return out;
+  };
+  EXPECT_EQ(later(), "");
+  apply("scenario line 4");
+  EXPECT_EQ(later(), "356");
+}
+
+TEST_F(ScenarioPanelsTest, RedoReturnsToWhereUndoWasUntilTheUserActs) {
+  on.type("cluster 3|settle|put a 1|put a 2");
+  const std::size_t end = on.position();
+  EXPECT_TRUE(on.undo() && on.undo() && on.redo() && on.redo());
+  EXPECT_EQ(on.position(), end);
+  EXPECT_TRUE(on.undo());
+  on.type("put a 3");
+  EXPECT_FALSE(on.redo());
+}
+
+TEST_F(ScenarioPanelsTest, ThePromptSuggestsCommandsAndArguments) {
+  const auto first = [&](std::string_view typed) {
+    const Suggestions found = suggestions_for(typed, on.names());
+    return found.rows.empty() ? found.usage : found.rows[0].line + "| " + found.rows[0].meaning;
+  };
+  EXPECT_THAT(first("as c2: pu"), ::testing::StartsWith("as c2: put | "));
+  EXPECT_EQ(first("crash"), "crash n1 | ");
+  EXPECT_EQ(first("crash n1"), "crash n1 for 2s| restart it after 2 s");
+  EXPECT_THAT(first("get a --pre"), ::testing::MatchesRegex("get a --prefix . .+"));
+  EXPECT_THAT(first("put a"), ::testing::StartsWith("put KEY"));
+  EXPECT_EQ(first("nonsense "), "");
+}
+
 TEST_F(ScenarioPanelsTest, AFindIsPreviewedAndThenKeptOrDiscarded) {
   on.type("cluster 3|settle|put a 1");
   const std::vector<std::string> before = texts();
@@ -259,7 +308,7 @@ TEST_F(ScenarioPanelsTest, AFindIsPreviewedAndThenKeptOrDiscarded) {
   apply("outcomes preview 2");
   const std::vector<std::string> second = texts();
   EXPECT_NE(second, first);
-  EXPECT_THAT(rows()[2].result, HasSubstr(model.finds[1].description));
+  EXPECT_EQ(rows()[2].result, model.finds[1].window);
   EXPECT_THAT(rows()[3].result, HasSubstr("takes effect"));
   apply("scenario discard");
   EXPECT_EQ(texts(), before);

@@ -158,6 +158,30 @@ Result<CommandBody> without_passwords(const CommandBody& body, const sim::World&
   return CommandBody(std::move(out));
 }
 
+std::string with_dotted_passwords(const std::string& line) {
+  // A word that to_text() leaves without quotes.
+  static const std::string stand_in = "0PASSWORD0";
+  if (!names_a_password(line)) return line;
+  const auto command = parse_command_text("", line);
+  if (!command || !may_hold_password(command->body)) return line;
+  PlainCommand dotted = get<PlainCommand>(command->body);
+  Arguments& arguments = dotted.arguments;
+  if (const auto login = login_in(arguments, "--user"))
+    arguments.set("--user", login->name + ":" + stand_in);
+  if (const auto chosen = dotted.row->name == "user" ? chosen_in(arguments) : std::nullopt) {
+    const bool is_added = arguments.has("add");
+    arguments.leave_out("--new-user-password");
+    arguments.set(is_added ? "USER" : "VALUE", (is_added ? chosen->name + ":" : "") + stand_in);
+  }
+  if (dotted.row->name == "when")
+    return line.substr(0, line.find(arguments.text("TEXT"))) +
+           with_dotted_passwords(arguments.text("TEXT"));
+  std::string out = to_text(dotted);
+  for (std::size_t at = 0; (at = out.find(stand_in, at)) != std::string::npos;)
+    out.replace(at, stand_in.size(), "\u2022\u2022\u2022\u2022");
+  return out;
+}
+
 bool names_a_password(std::string_view line) {
   for (const std::string_view sign : {"--user", "user add", "user passwd", "--new-user-password"}) {
     if (line.find(sign) != std::string_view::npos) return true;

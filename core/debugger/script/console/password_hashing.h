@@ -21,5 +21,7 @@ Result<CommandBody> without_passwords(const CommandBody& body, const sim::World&
 Result<rpc::Request> without_passwords(const rpc::Request& request, const sim::World& world);
 // Whether the line contains a password. Callers check this before writing it to a file.
 bool names_a_password(std::string_view line);
+// For the screen: the line with dots in place of each password or hash.
+std::string with_dotted_passwords(const std::string& line);
 
 }  // namespace orrery::script

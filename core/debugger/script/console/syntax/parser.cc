@@ -40,6 +40,7 @@ std::string unknown_command(std::string_view name) {
            "; to make a web page, type `save NAME.orrery`, then run `orrery share NAME.orrery` "
            "in a terminal, which needs Orrery installed";
   }
+  if (name == "isolate") return out + "; `partition n1 for 3s` isolates a member";
   if (name.starts_with('c') && name.find_first_of("123456789") == 1)
     return out + "; another client sends a request as in `as c2: put a 1`";
   for (const CommandRow& row : command_table()) {

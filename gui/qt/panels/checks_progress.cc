@@ -19,6 +19,8 @@ ChecksProgress::ChecksProgress(Session* session, const Theme* theme, QWidget* pa
     : Label(theme, Face::Dense, Color::Warn, parent), session_(session) {
   setObjectName(QStringLiteral("checks-progress"));
   setContentsMargins(8, 0, 8, 0);
+  setAutoFillBackground(true);
+  setBackgroundRole(QPalette::Base);
   slice_.setSingleShot(true);
   connect(&slice_, &QTimer::timeout, this, &ChecksProgress::check_slice);
   for (const auto signal : {&Session::cursor_moved, &Session::history_changed, &Session::rested})
@@ -44,6 +46,9 @@ void ChecksProgress::check_slice() {
 
 void ChecksProgress::show_progress() {
   setText(q(session_->pending_checks_text()));
+  // It lies over the timeline's right end, so that it takes no panel's room.
+  adjustSize();
+  move(parentWidget()->width() - width() - 8, 2);
   setVisible(!text().isEmpty());
   since_shown_.start();
 }

@@ -13,7 +13,6 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/qt/panels/checks_progress.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/session/scenario_panels.h"
 #include "script/console/syntax/parser.h"
@@ -135,7 +134,7 @@ void ConsolePanel::lay_out() {
     label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
   }
-  add_all(status_row_, {cancel_, new ChecksProgress(session_, theme_, this), toggle_});
+  add_all(status_row_, {cancel_, toggle_});
   for (Button* button : {toggle_, run_, cancel_}) button->set_compact(true);
   run_->hide();
   cancel_->setFocusPolicy(Qt::NoFocus);

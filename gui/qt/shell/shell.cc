@@ -9,6 +9,7 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/panels/checks_progress.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
@@ -39,6 +40,7 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   auto* bars = new_column(nullptr, 8, {8, 0, 8, 8});
   add_all(bars, {new ArmedCrashBar(session, theme, this), timeline_, console_});
   column->addLayout(bars);
+  new ChecksProgress(session, theme, timeline_);
   make_picture_panels();
   make_previews_panel();
   make_why_panel();

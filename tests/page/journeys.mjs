@@ -64,6 +64,7 @@ async function election() {
 async function explore() {
   const views = ['revisions', 'watchers', 'interval-tree'];
   await page.explore();
+  await page.click('#all-four');
   for (let i = 0; i < 2; ++i) await clickIn('watchers', '/registry/nodes/');
   await page.click('#menu button', 'Make it a victim');
   await see('#told', /victim/);
@@ -89,6 +90,8 @@ async function explore() {
   await screenshot('compaction');
   await page.clickUntil(`parseInt(at('where').textContent) <= ${before}`, '#back');
   assert.doesNotMatch(await visibleText(page, '#panel-revisions'), /ompact/);
+  await page.click('#view-menu');
+  await page.click('#menu button', 'One large view');
 }
 
 async function findFaultyLine(title, code, harm) {

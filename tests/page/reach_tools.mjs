@@ -91,6 +91,7 @@ try {
   await page.driver.resize(1366, 768);
   await recordPaintedWords();
   await page.explore();
+  await page.click('#all-four');
   await showTools({ 'raft-logs': /^Key/m, revisions: /keyIndex/, 'interval-tree': /^red/m });
   await filterAndZoom();
   await maximize();

@@ -26,6 +26,7 @@ async function submit(command) {
 
 async function useForms() {
   await page.explore();
+  await page.click('#all-four');
   // Breakpoints and Pinned values are empty, and Next steps comes on request.
   await page.until('document.querySelectorAll("#panels .stack").length === 5');
   assert.equal(await visiblePanels(), 5);

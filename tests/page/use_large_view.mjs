@@ -15,7 +15,7 @@ const namesIn = (panel) => page.ask(`[...document.querySelectorAll('#panel-${pan
 /** @type {(panel: string, words: string) => Promise<void>} */
 const click = (panel, words) => page.click(`#panel-${panel} .things button`, words);
 /** @type {(panel: string) => Promise<string>} */
-const placeOf = (panel) => page.ask(`JSON.stringify(at('panel-${panel}').getBoundingClientRect())`);
+const placeOf = (panel) => page.ask(`Object.values(at('panel-${panel}').getBoundingClientRect().toJSON()).map(Math.round).join()`);
 /** @type {(names?: string[]) => Promise<string>} Those that are in sight. */
 const shown = (names = [...kViews, 'why', 'outcomes']) => page.ask(`${JSON.stringify(names)}.filter((name) => at('panel-' + name).clientWidth).join(' ')`);
 
@@ -57,7 +57,7 @@ async function askWhy() {
 
 async function openTheMap() {
   await page.click('#outcomes');
-  await page.until(async () => /n1 crashes[^]*n3 crashes/.test(await namesIn('outcomes')));
+  await page.until(async () => /n1 crashes[^]*n3 .*crashes/.test(await namesIn('outcomes')));
   assert.equal(await shown(['scenario', 'outcomes', 'previews', ...kViews]), 'scenario outcomes previews');
   await click('previews', 'Raft logs');
   assert.equal(await shown(), 'raft-logs');

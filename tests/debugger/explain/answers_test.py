@@ -130,6 +130,12 @@ class Subjects(unittest.TestCase):
         index = re.search(r"\d+", after(f"{SETTLED}", "print n3.last + 1"))[0]
         self.assertRegex(answer(scenario, f"was entry {index} overwritten")["question"], f"entry {index}.*overwritten")
 
+    def test_a_watch_whose_first_login_times_out_is_canceled(self):
+        scenario = f"{SETTLED}; user add root:pw; user grant-role root root; auth enable; crash n1"
+        reply = answer(f"{scenario}; watch k --user=root:pw --endpoints=n1 &; run 8s", "w1")
+        self.assertRegex(reply["result"], "^canceled: .*deadline")
+        self.assertRegex(reply["answer"], "^w1 was canceled")
+
     def test_an_invariant_of_the_user_is_a_violation(self):
         reply = answer(f"{SETTLED}; crash n1; always --violated running: n1.status == up", "violation")
         self.assertIn("n1.status", reply["question"])

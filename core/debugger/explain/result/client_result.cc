@@ -168,9 +168,10 @@ std::optional<mvccpb::Event> first_missed(const client::Watch& watch,
   return std::nullopt;
 }
 
-// A client that cannot log in again ends its watch without a word from the member.
+// A client that cannot log in ends its watch without a word from the member.
 void add_failed_login(const client::Client& client, const client::Watch& watch, ClientResult& out) {
-  if (watch.state != client::Watch::State::Canceled || out.kind != ResultKind::Ok) return;
+  const bool has_no_error = out.kind == ResultKind::Ok || out.kind == ResultKind::Waiting;
+  if (watch.state != client::Watch::State::Canceled || !has_no_error) return;
   for (const auto& [number, call] : client.calls()) {
     if (!call.login_failed || client.watches().find(call.watches_on) != &watch) continue;
     out.kind = ResultKind::Canceled;

@@ -2,7 +2,7 @@
 
 import re
 
-from claim import Said, event, is_about, past, seconds_in, state
+from claim import Said, event, is_about, seconds_in, state
 from client_claims import (
     asked_lease,
     asked_watch,

@@ -26,6 +26,12 @@ def is_overwritten_later_write(s: Said) -> bool:
     return later.step > s.call.ended and not later.error and s.moved(s.answer.cursor).value(f'value("{key}")') == value
 
 
+def has_failed_login(s: Said) -> bool:
+    """The login was refused, or it timed out. `show` lists it as a call with the watch's own line."""
+    timeout = rf"call +\d+ .*--name={s['w']} .*: context deadline exceeded"
+    return bool(s.steps(rf"deliver n.->{s['c']} .*authentication failed") or re.search(timeout, s.run.shown(s.at, "clients")))
+
+
 CLAIMS = [
     event("{n} becomes the leader of term {t}, with(?P<out>out)? the entry", lambda s: has_asked_entry(s, s.n) != bool(s["out"])),
     past("By the end of term {t}, a majority had it: {ns}", was_on_majority),
@@ -35,7 +41,7 @@ CLAIMS = [
         lambda s: s.i < s.j <= s.answer.cursor and s.j in s.run.steps("mend|release|thaw|restart|join|disk|link|clock"),
     ),
     state('It overwrote c1\'s "{q}", which was sent later', is_overwritten_later_write),
-    state("{c} gave up {w}: its login failed", lambda s: s.steps(rf"deliver n.->{s['c']} .*authentication failed")),
+    state("{c} gave up {w}: its login failed", has_failed_login),
     state(
         "{c}'s program {x} had given up renewing it",
         lambda s: re.search(rf"program {s['x']}: is over", s.run.shown(s.at, "clients")),

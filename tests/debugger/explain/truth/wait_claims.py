@@ -3,7 +3,7 @@
 import re
 
 from claim import Said, event, in_both_tenses, is_about, names_in, past, seconds_in, state
-from client_claims import is_in_a_log
+from client_claims import has_arrived, is_in_a_log, waits
 from fault_claims import reaches_quorum
 from raft_claims import asked_entry, candidate_of, disks_with, is_replaced
 from record import flag_in
@@ -53,7 +53,14 @@ REQUESTS = [
         "waited .* for a quorum to write its entry to disk",
         lambda s: ends_wait(s, "wal-sync|MsgAppResp"),
     ),
-    event("waited .* for a leader to confirm its read index", lambda s: ends_wait(s, f"run {s.call.via} (read|raft)")),
+    event(
+        "has waited .* for a leader to confirm its read index",
+        lambda s: ends_wait(s, f"run {s.call.via} (read|raft)"),
+    ),
+    past(
+        "it waited at {n} for a leader to confirm its read index",
+        lambda s: waits(s, s.call) and has_arrived(s, s.call, s.n) and flag_in(s.line, "consistency", "l") == "l",
+    ),
     event("waited .* for {n} to apply (?:its entry|the log up to its read index)", lambda s: ends_wait(s, f"run {s.n} ")),
     state(
         "for its client to try again|c1 has {n}'s response, and waits before",

@@ -106,7 +106,7 @@ async function findFaultyLine(title, code, harm) {
 }
 
 async function lostDelete() {
-  await findFaultyLine('A watch that lost a delete', [/has_bug/, /revision = 4/], /never receives DELETE/);
+  await findFaultyLine('A watch that lost a delete', [/has_bug/, /revision\.main = 4/], /never receives DELETE/);
   const [, fixedStep] = await see('#panel-compare', /With the fix step (\d+)/);
   await clickIn('compare', 'Switch to this run');
   assert.equal(await step(), Number(fixedStep));
@@ -120,7 +120,7 @@ async function lostDelete() {
   await see('h1', /corruption/);
 }
 
-const corruption = () => findFaultyLine('The corruption that hid', [/has_bug/, /entry = 12/], /returns nothing/);
+const corruption = () => findFaultyLine('The corruption that hid', [/has_bug/, /entry\.index = 12/], /returns nothing/);
 
 async function follow(request, stops) {
   for (let presses = 1; stops.length > 0; ++presses) {

@@ -289,7 +289,8 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
   part(shell().headline(), u"headline"_s);
   for (const QString& name : shell().panel_names()) part(shell().panel(name), name);
   part(shell().timeline(), u"landmarks"_s);
-  part(shell().console()->prompt_row(), u"console"_s);
+  ConsolePanel* console = shell().console();
+  part(console->is_in_scenario() ? console->prompt_row() : console, u"console"_s);
   return out;
 }
 

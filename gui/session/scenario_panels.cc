@@ -44,7 +44,7 @@ bool ScenarioPanels::prompt_appends() const {
 }
 
 const char* ScenarioPanels::prompt_hint() const {
-  return prompt_appends() ? "Add a line, or help" : "Act here, in a new branch";
+  return prompt_appends() ? "Add a line, or help" : "Branch from this step";
 }
 
 // Commands that step or print are about the cursor, and leave it where it is.

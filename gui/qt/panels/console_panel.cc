@@ -258,7 +258,7 @@ void ConsolePanel::show_summary() {
 void ConsolePanel::restyle() {
   log_->setFont(theme_->font(Face::Mono));
   log_->document()->setDocumentMargin(10);
-  line_->setFont(theme_->font(Face::Mono));
+  line_->setFont(theme_->font(Face::MonoDense));
   log_->clear();
   shown_ = 0;
   follow_console();

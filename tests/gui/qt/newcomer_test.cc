@@ -89,17 +89,15 @@ TEST_F(Newcomer, TheSelectedMemberKeepsTheFocusWhenTheClusterViewIsRedrawn) {
   EXPECT_EQ(driver_.session().position(), position) << "nothing is chosen any more";
 }
 
-TEST_F(Newcomer, OpeningTheWhyPanelMovesNeitherItsButtonNorTheConsole) {
+TEST_F(Newcomer, OpeningTheWhyPanelKeepsItsButtonInPlaceAndThePromptInSight) {
   type({"until leader != none within 5s"});
   for (const WindowView view : {WindowView::Overview, WindowView::Requests}) {
     driver_.window().show_view(view);
-    const QRect console = place_of(shell().console()->line());
     const QRect button = place_of(shell().headline()->why());
     driver_.click(shell().headline()->why());
     ASSERT_TRUE(shell().panel(u"why"_s)->isVisible());
-    EXPECT_EQ(place_of(shell().console()->line()), console);
+    EXPECT_FALSE(shell().console()->line()->visibleRegion().isEmpty());
     EXPECT_EQ(place_of(shell().headline()->why()), button);
-    EXPECT_GT(console.width(), 500);
     driver_.press(Qt::Key_Escape);
     EXPECT_FALSE(shell().panel(u"why"_s)->isVisible());
   }

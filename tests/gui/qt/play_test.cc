@@ -136,7 +136,7 @@ TEST(LectureOnALaptop, ThePictureHasTwoThirdsOfTheScreenAndTheConsoleComesWhenUs
   EXPECT_FALSE(shell.console()->isVisible());
   user.press(Qt::Key_Escape);
   EXPECT_TRUE(user.window().menuBar()->isVisible());
-  EXPECT_TRUE(shell.console()->isVisible() && shell.timeline()->isVisible());
+  EXPECT_TRUE(shell.console()->line()->isVisible() && shell.timeline()->isVisible());
 }
 
 }  // namespace

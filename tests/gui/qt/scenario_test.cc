@@ -115,7 +115,7 @@ TEST_F(ScenarioByHand, ALineGoesToTheEndUnlessTheUserHasSteppedBack) {
   EXPECT_EQ(script(), "cluster 3\nsettle\nput a 1\nrun 3s\nget a\nput b 1\n");
   EXPECT_EQ(user.session().branches().size(), 1U);
   user.press(Qt::Key_Left);
-  EXPECT_TRUE(console().line()->placeholderText().contains(u"new branch"));
+  EXPECT_TRUE(console().line()->placeholderText().contains(u"Branch"));
   enter("crash n2");
   EXPECT_EQ(user.session().branches().size(), 2U);
 }

@@ -53,6 +53,8 @@ TEST_F(WindowDetails, AFormOpensWithItsLastValuesAndAllRequestsKeepTheirMember) 
   set(u"key"_s, u"a"_s);
   set(u"scope"_s, u"A range"_s);
   set(u"end"_s, u"d"_s);
+  EXPECT_EQ(form()->preview(), u"> watch a d"_s);
+  set(u"member"_s, u"n1"_s);
   submit();
   run({"until leader != none", "expect leader != n1"});
   open_form(u"watch"_s);
@@ -213,7 +215,7 @@ TEST_F(WindowDetails, ASavedPictureHasThePanelsAndNoMenuOrNotice) {
   for (const char* chrome : {"A passing remark", "Continue", "Show console"})
     EXPECT_FALSE(drawing.contains(chrome)) << chrome;
   const QImage pixels(save_from_menu(u"Save picture"_s, u"run.png"_s));
-  EXPECT_EQ(pixels.height(), shell().console()->y());
+  EXPECT_EQ(pixels.height(), shell().height());
 }
 
 TEST_F(WindowDetails, ASharedPageHoldsTheWholeBranch) {

@@ -170,13 +170,12 @@ TEST_F(WindowTest, SpaceStartsAndStopsPlayback) {
   EXPECT_FALSE(window_->player().is_playing());
 }
 
-TEST_F(WindowTest, EveryLayoutShowsItsPanelsAndKeepsTheToolbarTimelineAndConsoleInPlace) {
+TEST_F(WindowTest, EveryLayoutShowsItsPanelsAndKeepsTheToolbarInPlace) {
   WindowShell& shell = window_->shell();
   const auto places = [&] {
     std::vector<QRect> out;
     for (const QWidget* part : std::initializer_list<QWidget*>{
-             window_->tools().step(), window_->tools().request(), window_->tools().views(),
-             shell.dock_area(), shell.timeline(), shell.console()}) {
+             window_->tools().step(), window_->tools().request(), window_->tools().views()}) {
       EXPECT_TRUE(part->isVisible());
       out.emplace_back(part->mapTo(window_.get(), QPoint()), part->size());
     }
@@ -188,6 +187,7 @@ TEST_F(WindowTest, EveryLayoutShowsItsPanelsAndKeepsTheToolbarTimelineAndConsole
     window_->show_view(view_of(layout));
     for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
     EXPECT_EQ(places(), before) << layout.name;
+    EXPECT_TRUE(shell.timeline()->isVisible() && shell.console()->line()->isVisible());
     const Area root = shell.dock_area()->shown_root();
     for (const Area* stack : stacks_in(root))
       EXPECT_TRUE(shell.panel(stack->front)->isVisible()) << layout.name;

@@ -317,6 +317,7 @@ std::string ScenarioLinesPanel::name_of_work(std::size_t index) {
 // A result is what became of a line by the end of the run, so the question is asked there.
 void ScenarioLinesPanel::ask_why(std::size_t index) {
   using enum result::ClientResult::Kind;
+  select(model_.rows[index].id);
   // These two are in the past by then, so the thing's state would lead to another question.
   const auto kind =
       result_of(scenario().lines()[index], scenario().witnessed(host_.interpreter())).client.kind;

@@ -132,9 +132,9 @@ class ScenarioList {
                one.is_bad ? Face::DenseStrong : Face::Dense);
     if (one.has_later_result) fade_from(flow.picture(), first);
     if (!one.has_client) return;
-    flow.link("Why?", text("Why this result of line {}?", one.label),
-              line_action("scenario why", one));
     if (model_.is_mapped) add_map_link(flow, one);
+    flow.last_link("Why?", text("Why this result of line {}?", one.label),
+                   line_action("scenario why", one));
   }
 
   // It has its place before the map has found out.

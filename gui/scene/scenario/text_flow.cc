@@ -66,6 +66,14 @@ void TextFlow::link(const std::string& label, const std::string& name, const std
   if (!action.empty()) picture_.item({.area = at, .name = name, .view_action = action});
 }
 
+void TextFlow::last_link(const std::string& label, const std::string& name,
+                         const std::string& action) {
+  const double start = right_ - canvas_.text_width(label, Face::DenseStrong) - px(6);
+  if (x_ > start) new_line();
+  x_ = start;
+  link(label, name, action);
+}
+
 void TextFlow::icon_link(Icon icon, const std::string& name, const std::string& action) {
   const Rect at = take(px(kFlowLine), px(kFlowLine));
   picture_.icon(icon, at.centre(), px(12), action.empty() ? Color::Wire : Color::Accent, 1.8);

@@ -24,6 +24,8 @@ class TextFlow {
   // Without an action, it is dimmed and only keeps its place.
   void link(const std::string& label, const std::string& name, const std::string& action);
   void icon_link(Icon icon, const std::string& name, const std::string& action);
+  // A link at the right edge.
+  void last_link(const std::string& label, const std::string& name, const std::string& action);
   void button(const std::string& label, const std::string& action, bool is_on,
               bool opens_menu = false);
   void swatch(Color fill, Color pen, const std::string& label);

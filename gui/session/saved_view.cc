@@ -76,6 +76,7 @@ void Explainer::add_view_lines(std::vector<script::RecordedProbe>& out) const {
                                                sim::Timeline(host_.timeline()).world_at(step));
     if (topic.find('\n') != std::string::npos) return;
     out.push_back(view_line("why", text("{} {}", step, topic)));
+    if (model_.shows_details) out.push_back(view_line("details", "on"));
     if (link_) out.push_back(view_line("link", text("{}", *link_ + 1)));
   }
   if (other_ && std::ranges::count(featured_, kSideBySidePanel) > 0) {
@@ -86,6 +87,10 @@ void Explainer::add_view_lines(std::vector<script::RecordedProbe>& out) const {
 bool Explainer::restore(std::string_view name, std::string_view words) {
   const std::string_view first = words.substr(0, words.find(' '));
   const std::size_t number = whole_number<std::size_t>(first).value_or(SIZE_MAX);
+  if (name == "details" && is_open_) {
+    if (!model_.shows_details) choose_links(name, {});
+    return true;
+  }
   if (name == "link" || name == "beside") {
     SavedChoice& saved = saved_ ? *saved_ : saved_.emplace();
     if (name == "link") saved.link = number;

@@ -89,6 +89,8 @@ async function readEveryPanel(step, chosen, pinned) {
   run.choose(chosen, false);
   // A panel under the pointer or with the focus shows its tools too.
   style.cssText = 'flex: none; width: 900px; height: 400px; pointer-events: none';
+  // A lab has other tabs than its saved run, and another row of them would take height from the panel.
+  document.head.insertAdjacentHTML('beforeend', '<style>.tabs { flex-wrap: nowrap !important; scrollbar-width: none !important; }</style>');
   host.isMaximized = true;
   const all = {};
   for (const { name } of host.optional) {
@@ -131,7 +133,7 @@ async function playSeed(seed) {
   for (let round = 0; round < kRounds; ++round) {
     await typeBurst();
     await page.ask(`{ const items = [...app.host.panels.values()].flatMap((one) => one.isVisible && one.picture?.items || []).filter((one) => one.ref);
-      app.run.choose(items[${below(1000)} % items.length].ref); }`);
+      app.run.choose(items[${below(1000)} % items.length]?.ref ?? null); }`);
   }
   await compareWithFreshPage(`seed ${seed}`);
   await page.ask(`app.beginLab({ name: '${pick(['first-watch', 'crash-and-cut'])}' })`);

@@ -162,6 +162,7 @@ async function checkUncheckedInvariants() {
 }
 
 async function readHelp() {
+  await page.click('#panel-previews .things button', 'Raft logs');
   await page.press('F1');
   assert.match(await page.text('#sheet'), /Raft logs.*aligned by index.*F10/);
   await screenshot('help');

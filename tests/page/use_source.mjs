@@ -75,7 +75,7 @@ async function breakOnTheCommitRule() {
   await click('source', 'Stop if taken');
   await click('counterexample', 'Play with the rule on');
   await untilPaused();
-  assert.match(await page.text('#source-link'), /^breakpoint: commit\.cc:\d+ is false$/);
+  assert.match(await page.text('#source-link'), /^breakpoint: replication\.cc:\d+ is false$/);
   const stop = await step();
   await page.click('#back');
   await page.click('#resume');

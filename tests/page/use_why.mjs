@@ -82,7 +82,9 @@ async function askAboutAWatcher() {
   await page.click('#to-requests');
   await click('events', 'watch /registry/nodes/node-1');
   await askWhy(true);
+  while (!(await namesIn('why')).includes('Show the details')) await click('why', 'Next page');
   await click('why', 'Show the details');
+  while ((await namesIn('why')).includes('Previous page')) await click('why', 'Previous page');
   assert.match(await namesIn('why'), /^Why .*w\d[^]*Trigger.*partition.*Tested/m);
   await screenshot('watcher');
   await page.press('Escape');

@@ -51,9 +51,9 @@ Doing doing_of(const sim::World& world, const sim::Action& action) {
     const QString from = q(server::to_text(deliver->message.from));
     const QString to = q(server::to_text(deliver->message.to));
     return {phrase("%1 to %2").arg(from, to),
-            in_flight == nullptr ? QString() : q(describe_payload(in_flight->payload)),
+            in_flight == nullptr ? QString() : q(describe_payload(world, in_flight->payload)),
             phrase("%1 \u2192 %2").arg(from, to),
-            in_flight == nullptr ? QString() : q(brief_payload_text(in_flight->payload))};
+            in_flight == nullptr ? QString() : q(brief_payload_text(world, in_flight->payload))};
   }
   if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
     return {u"c"_s + q(timeout->client),

@@ -49,13 +49,13 @@ std::vector<std::string> shorter_refusals(const Error& error) {
 }
 
 // Alternatives to a command that is too long, longest first.
-std::vector<std::string> shorter_commands(const client::Call& call) {
+std::vector<std::string> shorter_commands(const sim::World& world, const client::Call& call) {
   const std::string line = request_line(call.line);
   if (const auto* txn = get_if<rpc::TxnRequest>(&call.request)) {
     if (txn->compare.empty()) return {"txn"};
     return {std::string(until(line, " then ")), "txn on " + bytes_text(txn->compare.front().key)};
   }
-  const std::string label = narration::request_label(call.request);
+  const std::string label = narration::request_label(world, call.request);
   return {label.ends_with("\u2026") ? line.substr(0, line.rfind(' ')) : label};
 }
 
@@ -189,7 +189,7 @@ void add_watch(const sim::World& world, std::uint32_t no, const client::Watch& w
 }
 
 // Next to a watch, a call shows its outcome only as an icon.
-void add_call(const client::Call& call, bool alone, ClientCard& out) {
+void add_call(const sim::World& world, const client::Call& call, bool alone, ClientCard& out) {
   CardLine result = outcome(call);
   const std::string line = request_line(call.line);
   if (!alone) {
@@ -197,10 +197,10 @@ void add_call(const client::Call& call, bool alone, ClientCard& out) {
                          .color = result.color,
                          .text = line,
                          .is_strong = true,
-                         .shorter = shorter_commands(call)});
+                         .shorter = shorter_commands(world, call)});
     return;
   }
-  out.lines.push_back({.text = line, .is_strong = true, .shorter = shorter_commands(call)});
+  out.lines.push_back({.text = line, .is_strong = true, .shorter = shorter_commands(world, call)});
   out.lines.push_back(std::move(result));
 }
 
@@ -451,9 +451,9 @@ ClientCard card_of_client(const Scene& scene, std::uint32_t no) {
   const auto* program = client.programs().last();
   const bool has_cache = program != nullptr && informer_cache(program->second) != nullptr;
   const bool has_both = ended != nullptr && awaited != nullptr;
-  if (call != nullptr) add_call(*call, watch == nullptr && !has_cache && !has_both, out);
+  if (call != nullptr) add_call(world, *call, watch == nullptr && !has_cache && !has_both, out);
   if (has_both) {
-    add_call(*awaited, false, out);
+    add_call(world, *awaited, false, out);
   } else if (watch != nullptr) {
     add_watch(world, no, *watch, out);
   } else if (call != nullptr && has_cache) {

@@ -169,7 +169,8 @@ class FlightPainter {
         {.area = area,
          .name = text("{} to {}: {} ({}), {}", to_text(message.id.from), to_text(message.id.to),
                       message.carries.text,
-                      describe_payload(scene_.now.network().find(message.id)->payload), when),
+                      describe_payload(scene_.now, scene_.now.network().find(message.id)->payload),
+                      when),
          .ref = message_ref(message.id),
          .command = message.is_next ? deliver : std::string()});
   }

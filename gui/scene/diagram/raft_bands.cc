@@ -157,7 +157,7 @@ std::optional<DiagramArrow> arrow_of(const BandSource& source, const server::Pay
     return source.has("watches") ? watch_arrow(answer->response) : std::nullopt;
   if (!source.has("calls")) return std::nullopt;
   if (const auto* call = get_if<server::CallRequest>(&payload))
-    return DiagramArrow{.text = narration::describe_request(call->request)};
+    return DiagramArrow{.text = narration::describe_request(source.world(), call->request)};
   if (const auto* answer = get_if<server::CallAnswer>(&payload))
     return DiagramArrow{.text = answer->error ? "error" : "OK", .is_refusal = !!answer->error};
   return std::nullopt;

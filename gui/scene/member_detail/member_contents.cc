@@ -68,14 +68,15 @@ std::string describe_wait(const server::HandlerLane& handler, std::uint64_t entr
   return {};
 }
 
-std::vector<HeldCall> calls_of(const server::VolatileState& memory, std::uint32_t no) {
+std::vector<HeldCall> calls_of(const sim::World& world, std::uint32_t no) {
+  const server::VolatileState& memory = world.member(no).running();
   std::vector<HeldCall> out;
   for (const auto& [number, handler] : memory.handlers) {
     if (handler.client.kind != server::Address::Kind::Client || handler.client.no == 0) continue;
     const std::uint64_t entry =
         handler.phase == HandlerPhase::WaitApply ? entry_with(memory, handler.request_id) : 0;
     out.push_back({.client = handler.client.no,
-                   .asks = narration::describe_request(handler.request),
+                   .asks = narration::describe_request(world, handler.request),
                    .waits = describe_wait(handler, entry, no),
                    .entry = entry});
   }
@@ -160,7 +161,7 @@ std::vector<HeldChange> saved_changes(const server::VolatileState& memory, std::
 MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::size_t max_count) {
   const server::Member& member = world.member(no);
   const server::VolatileState& memory = member.running();
-  MemberContents out{.calls = calls_of(memory, no), .log = end_of_log(member, max_count)};
+  MemberContents out{.calls = calls_of(world, no), .log = end_of_log(member, max_count)};
   out.log_file = durable_log(member, out.log, max_count);
   out.unsaved = unsaved_changes(memory.backend);
   out.unsaved_count = out.unsaved.size();

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "explain/narration/fault_summary.h"
+#include "explain/trace/lease_names.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/inspect_disk.h"
 #include "gui/scene/queries/member_status.h"
@@ -196,7 +197,7 @@ InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = text("n{} entry {}", ref.member, ref.number)};
   const raftpb::Entry* entry = entry_of(world, ref);
   if (entry == nullptr) return out;
-  out.value = describe_entry(*entry);
+  out.value = describe_entry(world, *entry);
   out.children = reflect(out.name, *entry).children;
   if (const auto request = datadir::decode_payload(entry->data)) {
     out.children.push_back(reflect("decoded", *request));
@@ -234,10 +235,11 @@ InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_lease(const sim::World& world, const Ref& ref) {
-  InspectorNode out{.name = "lease " + text("{:x}", ref.number)};
+  const LeaseId id(static_cast<std::int64_t>(ref.number));
+  InspectorNode out{.name = "lease " + trace::LeaseNames(world).name_of(id)};
   const server::VolatileState* memory = sim::find_running(world, ref.member);
   if (memory == nullptr) return out;
-  const auto* lease = memory->lessor.find(LeaseId(static_cast<std::int64_t>(ref.number)));
+  const auto* lease = memory->lessor.find(id);
   return lease == nullptr ? out : reflect(out.name, *lease);
 }
 

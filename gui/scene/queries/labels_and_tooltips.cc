@@ -73,7 +73,7 @@ std::string describe_watch(const rpc::WatchResponse& response) {
 std::string describe_message(const sim::World& world, const sim::MessageId& id) {
   const sim::InFlight* in_flight = world.network().find(id);
   const std::string what =
-      in_flight == nullptr ? "a message" : describe_payload(in_flight->payload);
+      in_flight == nullptr ? "a message" : describe_payload(world, in_flight->payload);
   return server::to_text(id.from) + " \u2192 " + server::to_text(id.to) + ": " + what;
 }
 
@@ -130,8 +130,10 @@ std::string describe_entry(const raftpb::Entry& entry) {
 
 std::string describe_entry(const sim::World& world, const raftpb::Entry& entry) {
   if (!world.config().program.empty()) return external_node::value_text(entry.data.view());
-  const bool is_plain = entry.type == raftpb::EntryType::Normal;
-  return is_plain ? describe_entry(entry) : narration::describe_entry(world, entry);
+  if (entry.type != raftpb::EntryType::Normal) return narration::describe_entry(world, entry);
+  const auto request = datadir::decode_payload(entry.data);
+  const bool has_request = !entry.data.view().empty() && request;
+  return has_request ? narration::describe_request(world, request->request) : describe_entry(entry);
 }
 
 std::string with_whole_key(std::string label, const rpc::Request& request) {
@@ -152,10 +154,10 @@ std::string with_whole_key(std::string label, const rpc::Request& request) {
   return label;
 }
 
-std::string describe_payload(const server::Payload& payload) {
+std::string describe_payload(const sim::World& world, const server::Payload& payload) {
   if (const auto* message = get_if<Message>(&payload)) return describe_raft_message(*message);
   if (const auto* call = get_if<server::CallRequest>(&payload)) {
-    return narration::describe_request(call->request);
+    return narration::describe_request(world, call->request);
   }
   if (const auto* answer = get_if<server::CallAnswer>(&payload)) {
     return "answer: " + describe_answer(*answer);
@@ -163,9 +165,9 @@ std::string describe_payload(const server::Payload& payload) {
   return external_node::payload_text(payload);
 }
 
-std::string brief_payload_text(const server::Payload& payload) {
+std::string brief_payload_text(const sim::World& world, const server::Payload& payload) {
   if (const auto* call = get_if<server::CallRequest>(&payload))
-    return narration::request_label(call->request);
+    return narration::request_label(world, call->request);
   if (const auto* answer = get_if<server::WatchAnswer>(&payload)) {
     const std::size_t events = answer->response.events.size();
     return events > 0 ? count_text(events, "watch event")
@@ -204,7 +206,7 @@ std::string exact_text(const sim::World& world, const sim::Action& action) {
   if (in_flight == nullptr) return describe_action(world, action);
   const auto* message = get_if<Message>(&in_flight->payload);
   const std::string what = message != nullptr ? std::string(raftpb::to_text(message->type))
-                                              : describe_payload(in_flight->payload);
+                                              : describe_payload(world, in_flight->payload);
   return text("{} from {}", what, server::to_text(deliver->message.from));
 }
 

@@ -16,7 +16,7 @@ std::string describe_entry(const sim::World& world, const raftpb::Entry& entry);
 // Narration shortens long keys and values. This restores them in a request's text, for a row that has the room.
 std::string with_whole_key(std::string label, const rpc::Request& request);
 // "append 7 to 9, term 3"
-std::string describe_payload(const server::Payload& payload);
+std::string describe_payload(const sim::World& world, const server::Payload& payload);
 // "n1 apply: locks the backend (take-tx)", "MsgApp n1 to n2: append 7 to 9, term 3"
 std::string describe_action(const sim::World& world, const sim::Action& action);
 // Uses etcd's exact names: "MsgAppResp from n1".
@@ -26,7 +26,7 @@ std::string describe_position(const server::Member& member, const server::LaneId
 // Whether the lane is waiting for a response and is enabled only by its timeout.
 bool is_only_deadline(const server::Member& member, const server::LaneId& lane);
 // A message in a few words, for a narrow list: "MsgApp 215", "1 event".
-std::string brief_payload_text(const server::Payload& payload);
+std::string brief_payload_text(const sim::World& world, const server::Payload& payload);
 // Whether the action is a tick, a heartbeat or a timer poll, which lists fold away.
 bool is_routine(const sim::World& world, const sim::Action& action);
 // "1.234 567 s"

@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "compat/bug_lookup.h"
 #include "debugger/source/source_lookup.h"
+#include "explain/trace/lease_names.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -55,7 +56,7 @@ class Finder {
     for (const MessageInFlight& one : all_in_flight(world_)) {
       if (full()) return;
       offer(text("{} \u2192 {}: {}", to_text(one.id.from), to_text(one.id.to),
-                 describe_payload(one.message->payload)),
+                 describe_payload(world_, one.message->payload)),
             message_ref(one.id));
     }
   }
@@ -86,10 +87,12 @@ class Finder {
   }
 
   void find_leases() {
+    const trace::LeaseNames names(world_);
     std::size_t looked = 0;
     for (const auto& [id, lease] : running_->lessor.leases()) {
       if (full() || ++looked > kLookedThrough) return;
-      offer("lease " + text("{:x}: {} s, {} keys", id.value(), lease.ttl, lease.keys.size()),
+      offer(text("lease {}: {} s, {} keys, ID {:x}", names.name_of(id), lease.ttl,
+                 lease.keys.size(), id.value()),
             {.kind = Ref::Kind::Lease,
              .member = member_,
              .number = static_cast<std::uint64_t>(id.value())});
@@ -123,7 +126,7 @@ class Finder {
     for (Index at = log.last_index(); at >= log.first_index() && at.value() > 0;
          at = Index(at.value() - 1)) {
       if (full() || ++looked > kLookedThrough) return;
-      offer("entry " + std::to_string(at.value()) + ": " + describe_entry(log.at(at)),
+      offer("entry " + std::to_string(at.value()) + ": " + describe_entry(world_, log.at(at)),
             {.kind = Ref::Kind::Entry, .member = member_, .number = at.value()});
     }
   }

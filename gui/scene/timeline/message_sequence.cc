@@ -38,7 +38,7 @@ SequenceEvent message_event(const sim::World& world, const sim::MessageId& id,
           .message = id,
           .label = label.text,
           .description = text("{} to {}: {} ({})", to_text(id.from), to_text(id.to), label.text,
-                              describe_payload(payload)),
+                              describe_payload(world, payload)),
           .tone = tone_of_label(label)};
 }
 

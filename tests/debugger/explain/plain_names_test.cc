@@ -2,6 +2,7 @@
 #include "explain/narration/plain_names.h"
 
 #include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/why/why.h"
 #include "tests/debugger/explain/explained_run.h"
 
@@ -23,6 +24,15 @@ TEST(PlainNames, IdsAreReplacedButKeysAndValuesAreNot) {
     EXPECT_EQ(plain(own), own);
   EXPECT_EQ(narration::plain_violation("n2: " + member + " has 3/4, but entry 2/4 was", world),
             "n2 has entry 4 of term 3, but entry 4 of term 2 was");
+}
+
+TEST(PlainNames, ALabelNamesALeaseBeforeItIsCut) {
+  const ExplainedRun run("lease grant 60\nlease grant 70");
+  const sim::World& world = run.timeline().world();
+  const rpc::LeaseRequest renewal =
+      rpc::LeaseKeepAliveRequest{.id = narration::granted_leases(world).at(1)};
+
+  EXPECT_EQ(narration::request_label(world, renewal), "renew lease L2");
 }
 
 TEST(PlainNames, APanicWithoutABugIsExplainedByItsFault) {

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "base/uncoded_errors.h"
 #include "datadir/entry_payload.h"
+#include "explain/narration/plain_names.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "server/membership.h"
@@ -263,8 +264,13 @@ std::string describe_request(const rpc::Request& request) {
   return std::string(server::name_of(request));
 }
 
-std::string request_label(const rpc::Request& request) {
-  const std::string printable = describe_request(request);
+std::string describe_request(const sim::World& world, const rpc::Request& request) {
+  const std::string out = describe_request(request);
+  return holds_alternative<rpc::LeaseRequest>(request) ? with_plain_names(out, world) : out;
+}
+
+std::string request_label(const sim::World& world, const rpc::Request& request) {
+  const std::string printable = describe_request(world, request);
   std::string label = cut(printable);
   if (label == printable) return label;
   const auto with_key = [](const std::string& verb, BytesView key) {

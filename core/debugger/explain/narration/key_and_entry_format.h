@@ -55,8 +55,10 @@ std::string_view compare_sign_text(rpc::CompareResult result);
 
 // "put hello world2", "get hello", "member add"
 std::string describe_request(const rpc::Request& request);
+// The same, with a lease's name in place of its ID: "renew lease L1".
+std::string describe_request(const sim::World& world, const rpc::Request& request);
 // The same in at most 18 characters. A key that does not fit keeps its end: "put ...pods/web-7".
-std::string request_label(const rpc::Request& request);
+std::string request_label(const sim::World& world, const rpc::Request& request);
 // Describes the request in a log entry: "hello = world2", "delete hello", "add n4".
 std::string describe_entry(const sim::World& world, const raftpb::Entry& entry);
 // "hello = world2, revision 3", "hello is deleted, revision 4", "3 changes, up to revision 5"

@@ -80,7 +80,7 @@ std::string carries(const sim::World& world, const server::Payload& payload) {
   return cut(visit(
       Overloaded{
           [&](const raftpb::Message& message) { return raft_label(world, message); },
-          [](const server::CallRequest& call) { return request_label(call.request); },
+          [&](const server::CallRequest& call) { return request_label(world, call.request); },
           [](const server::CallAnswer& answer) {
             if (answer.error) return describe_error(*answer.error);
             const auto* renewed =

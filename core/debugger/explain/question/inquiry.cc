@@ -34,9 +34,9 @@ LinkRole role_of_action(const sim::Action& action) {
 }
 
 // On the timeline, "del k1" says more than the start of "c1 sends n1 a request: del k1".
-std::string label_of_command(const sim::Action& action) {
+std::string label_of_command(const sim::World& world, const sim::Action& action) {
   if (const auto* call = sim::submitted<client::BeginCall>(action))
-    return narration::request_label(call->request);
+    return narration::request_label(world, call->request);
   const auto* watch = sim::submitted<client::BeginWatch>(action);
   return watch == nullptr ? ""
                           : narration::cut("watch " + narration::shown_key(watch->request.key));
@@ -307,7 +307,7 @@ WhyQuestion Inquiry::take_question() {
       out.pop_back();
     if ((is_repeated && link.role != LinkRole::Rule) || is_last || link.step > last_link_.step)
       continue;
-    if (link.label.empty()) link.label = label_of_command(run().action_before(link.step));
+    if (link.label.empty()) link.label = label_of_command(world(), run().action_before(link.step));
     out.push_back(std::move(link));
   }
   if (!out.empty() && out.back().sentence == last_link_.sentence) out.pop_back();

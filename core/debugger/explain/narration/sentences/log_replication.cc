@@ -140,7 +140,7 @@ bool vanishes_somehow(const StepScene& s, SentenceValues& v) {
   std::string what = describe_entry(s.before, first);
   if (first.type == raftpb::EntryType::Normal) {
     if (const auto logged = datadir::decode_payload(first.data.view()))
-      what = request_label(logged->request);
+      what = request_label(s.before, logged->request);
   }
   v.set("what", count == 1 ? text("\"{}\"", what) : text("{} requests", count));
   const Term last = log.at(gone->last).term;

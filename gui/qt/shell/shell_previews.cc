@@ -52,6 +52,8 @@ PicturePanel& WindowShell::previewed_panel(const QString& name) {
   if (card == nullptr || card->front() == name) return view;
   const QSize size = panel(card->front())->size();
   if (view.viewport()->size() != size) {
+    // The view's own resize is what lays its viewport out again, once the view is shown.
+    view.resize(size);
     view.viewport()->resize(size);
     view.stale();
   }

@@ -120,9 +120,14 @@ bool Controller::perform(const std::string& line) {
   lab_player_.before_command();
   scenario_panels_->follow_run();
   HeldMembers held;
-  if (is_stepping_) {
+  if (is_stepping_ || course::is_command(command->body, {"continue"})) {
     held =
         std::array{member_for(scene::MemberTopic::Store), member_for(scene::MemberTopic::Watchers)};
+    // Continue names no member either, but there is nothing to watch on one that is down.
+    const auto is_down = [&](std::uint32_t no) {
+      return sim::find_running(world(), no) == nullptr;
+    };
+    if (!is_stepping_ && std::ranges::any_of(*held, is_down)) held.reset();
   }
   script::Outcome outcome = run(*command, line);
   if (!opens_own_run(*command)) lab_player_.after_command(*command, outcome);

@@ -321,7 +321,9 @@ bool Controller::go_to_violation(std::size_t position) {
   cursor_narration_.reset();
   const std::uint32_t owner =
       position == 0 ? 0U : scene::mark_of(timeline().action_before(position)).owner;
-  select(owner == 0 ? scene::Ref() : scene::Ref{.kind = scene::Ref::Kind::Member, .member = owner});
+  // Unlike a selection, this lasts only until the next command.
+  select({});
+  if (owner != 0) held_members_ = std::array{owner, owner};
   notify(Change::Cursor);
   return true;
 }

@@ -21,7 +21,7 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
       promise_(new WrappedLabel(theme, Face::LabelStrong, Color::Text, this)),
       witness_(new WrappedLabel(theme, Face::Label, Color::Text, this)),
       to_moment_(
-          new Button(theme, Button::Kind::Chip, Icon::None, phrase("Go to the violation"), this)),
+          new Button(theme, Button::Kind::Chip, Icon::None, phrase("Go to where it began"), this)),
       shorter_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Shrink"), this)),
       save_(
           new Button(theme, Button::Kind::Chip, Icon::None, phrase("Save as script\u2026"), this)),

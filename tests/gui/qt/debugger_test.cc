@@ -61,6 +61,23 @@ TEST_F(Workspace, APanelIsMaximizedAndRestored) {
   EXPECT_TRUE(view(u"revisions"_s).isVisible());
 }
 
+TEST_F(Workspace, TheViewsFitTheirPanelsAgainAfterWhyHasHadTheirPlace) {
+  run({"until leader != none", "watch a --prefix", "put a 1"});
+  click(shell().headline()->why());
+  ASSERT_TRUE(view(u"previews"_s).isVisible());
+  view(u"previews"_s).grab();
+  click(shell().headline()->why());
+  for (const QString& name : kFourViews)
+    EXPECT_EQ(view(name).viewport()->size(), view(name).size()) << name.toStdString();
+}
+
+TEST_F(Workspace, ContinueKeepsTheMemberOfTheLastCommand) {
+  run({"until leader != none", "put a 1", "move-leader n1", "settle", "crash n1", "restart n1"});
+  ASSERT_EQ(view(u"revisions"_s).member(), 1U);
+  run({"put a 2 --endpoints n2 &", "crash n1", "restart n1", "continue"});
+  EXPECT_EQ(view(u"revisions"_s).member(), 1U);
+}
+
 TEST_F(Workspace, TheMemberChooserPinsPerMemberPanelsOrLetsThemFollowTheSteps) {
   run({"until leader != none", "put a 1"});
   choose_from_link(u"revisions"_s, u"n3"_s);
@@ -233,7 +250,7 @@ TEST_F(Workspace, NoPanelStaysWhiteInTheDarkTheme) {
   }
 }
 
-TEST_F(Workspace, GoingToAViolationExplainsThatStepAndSelectsItsMember) {
+TEST_F(Workspace, GoingToAViolationExplainsThatStepAndShowsItsMemberWithoutPinningIt) {
   run({"cluster 3 --bug mvcc_restore_ignores_lone_tombstone", "until leader != none", "put a 1",
        "del a", "settle", "compact 3 --batch-limit 1 --crash n3", "restart n3", "run 2s"});
   ASSERT_TRUE(invariant("WatchResumable").since.has_value());
@@ -242,7 +259,8 @@ TEST_F(Workspace, GoingToAViolationExplainsThatStepAndSelectsItsMember) {
   click(window().shell().banner()->to_moment());
   EXPECT_EQ(session().position(), step);
   EXPECT_EQ(session().cursor_narration().position, step);
-  EXPECT_EQ(session().shown_member(), 3U);
+  EXPECT_EQ(session().member_for(MemberTopic::Store), 3U);
+  EXPECT_EQ(session().pinned_member(), 0U);
 }
 
 TEST(LabFocus, ALabThatWasOpenedBeforeTheWindowShowsItsView) {

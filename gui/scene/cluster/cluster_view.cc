@@ -260,7 +260,7 @@ Picture draw_cluster(const Scene& scene) {
   hide_faults(scene.hidden_faults, members);
   if (members.empty()) {
     canvas.empty_state(Rect(Point(), scene.viewport_size), "No cluster.",
-                       "Start one with New cluster.");
+                       "To start one, type: cluster 3");
     return canvas.finish({});
   }
   const std::string version = "etcd " + narration::format_list(releases_in(scene.now));

@@ -751,7 +751,9 @@ class TreePainter {
     if (!lookup_.removed.empty()) {
       const std::string range = range_label(lookup_.removed.back(), prefix_);
       const std::size_t others = lookup_.removed.size() - 1;
-      return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree"};
+      // Without room for the sentence, the box of the removed range says as much.
+      return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree",
+              text("{} removed", counted(others + 1, "range")), ""};
     }
     if (lacks_bars() && (prefix_.empty() || canvas_.is_at_rest())) {
       const std::string share = text("{} of {}", bars_, counted(nodes_.size(), "range"));
@@ -793,7 +795,7 @@ class TreePainter {
                   elide_middle(note, {*scene_.metrics.measurer, Face::Dense, line.width() - 2}),
                   lookup_.removed.empty() ? Color::Muted : Color::Bad);
     if (!lookup_.removed.empty() && line.width() > 0)
-      canvas_.picture().item({.area = line, .name = note + kTouchedSuffix});
+      canvas_.picture().item({.area = line, .name = footer_note().front() + kTouchedSuffix});
   }
 
   std::string subtitle() const {

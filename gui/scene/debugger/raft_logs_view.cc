@@ -31,6 +31,7 @@ constexpr double kLogFooterLine = 23;
 constexpr double kTightLogRow = 17;
 constexpr double kRoomyLogRow = 52;
 constexpr double kLogCell = 33.4;
+constexpr double kCellWithKind = 50;  // "t2 put" in one line
 constexpr double kCellWithContent = 96;
 constexpr double kTallCellWithContent = 70;
 constexpr double kTallestCell = 140;
@@ -56,7 +57,7 @@ class LogPainter {
   Picture draw() {
     if (window_.rows().empty()) {
       canvas_.empty_state(Rect(Point(), scene_.viewport_size), "No cluster.",
-                          "Start one with New cluster.");
+                          "To start one, type: cluster 3");
       return canvas_.finish({});
     }
     lay_out_rows();
@@ -181,8 +182,10 @@ class LogPainter {
     if (has_long_keys() &&
         static_cast<double>(window_.unsettled() + kSettledColumns) * px(kCellWithLongKey) <= free)
       return px(kCellWithLongKey);
-    const auto needed = static_cast<double>(window_.unsettled() + kSettledColumns);
-    return std::max(needed, 4.0) * least <= free ? least : std::max(roomy, px(kLogCell));
+    const double needed = std::max(static_cast<double>(window_.unsettled() + kSettledColumns), 4.0);
+    if (needed * least <= free) return least;
+    const bool has_kinds = !is_usually_tall_ && needed * px(kCellWithKind) <= free;
+    return std::max(roomy, px(has_kinds ? kCellWithKind : kLogCell));
   }
 
   double column_count(double free, double digits) const {
@@ -651,9 +654,12 @@ class LogPainter {
                                                                       at.width() - 2, Face::Small);
       const Rect upper =
           kind.empty() ? at : Rect(at.left(), at.centre().y() - px(12), at.width(), px(12));
-      canvas_.write(upper,
-                    canvas_.fitting({label, term, term.substr(1)}, at.width() - 1, Face::Small),
-                    faint, Face::Small, Align::Centre);
+      const std::string both = label + " " + entry_kind(entry);
+      const bool has_room = canvas_.text_width(both, Face::Small) <= at.width() - px(8);
+      const std::string whole = kind.empty() && has_room ? both : label;
+      canvas_.write(
+          upper, canvas_.fitting({whole, label, term, term.substr(1)}, at.width() - 1, Face::Small),
+          faint, Face::Small, Align::Centre);
       canvas_.write(upper.translated(0, px(11)), kind, ink, Face::Small, Align::Centre);
     } else if (is_two_line_cell()) {
       write_two_lines(at, content->second, look, ink);

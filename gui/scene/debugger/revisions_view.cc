@@ -249,9 +249,9 @@ class RevisionPainter {
       canvas_.empty_state(area, text("n{} is down.", scene_.member),
                           "Its database file holds no records here.");
     } else {
-      canvas_.empty_state(area, "No keys.",
-                          "Each put or delete creates a revision, which appears here. Try Put, or: "
-                          "put hello world");
+      canvas_.empty_state(
+          area, "No keys.",
+          "Each put or delete creates a revision, which appears here. Type: put hello world");
     }
   }
 
@@ -505,9 +505,9 @@ class RevisionPainter {
     const CompactionProgress& progress = *window_.compaction();
     const std::string which = text("{}: the compaction at {}", down, progress.revision);
     const std::string gone = progress.gone == 0 ? "" : with_commas(progress.gone) + " gone, ";
-    const std::string counts = text("{}{} left", gone, with_commas(progress.left));
-    return {text("{} is scheduled on disk, not finished; {}{} left", which, gone,
-                 counted(progress.left, "old record")),
+    const std::string counts = text("{}{} on disk", gone, with_commas(progress.left));
+    return {text("{} is scheduled on disk, not finished; {}{} up to it remain", which, gone,
+                 counted(progress.left, "record")),
             text("{} is not finished; {}", which, counts), text("{}; {}", down, counts), down};
   }
 
@@ -599,17 +599,27 @@ class RevisionPainter {
     return !canvas_.is_at_rest() || !links_.keys.empty() || window_.is_filtered();
   }
 
-  void write_key_count(const Rect& line) {
-    if (window_.rows().size() >= window_.row_total()) return;
-    canvas_.write(line,
-                  text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key")),
-                  Color::Muted, Face::Small);
+  // Empty if all keys are shown.
+  std::string key_count() const {
+    if (window_.rows().size() >= window_.row_total()) return {};
+    return text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key"));
+  }
+
+  // A compaction's counts include the keys that are not shown, so the line must say that there are such.
+  void take_key_count(Rect& line) {
+    const std::string count = key_count();
+    if (count.empty() || !canvas_.is_at_rest() || line.width() < px(360)) return;
+    canvas_.write(line, count, Color::Muted, Face::Small, Align::Right);
+    line = line.adjusted(0, 0, -canvas_.text_width(count, Face::Small) - px(10), 0);
   }
 
   void draw_key_details(const Rect& line) {
     const auto [title, alternatives] = describe(described_row());
     canvas_.picture().item({.area = line, .name = title + ": " + alternatives.front()});
-    if (!shows_details()) return write_key_count(line);
+    if (!shows_details()) {
+      canvas_.write(line, key_count(), Color::Muted, Face::Small);
+      return;
+    }
     const double spare = std::max(
         line.width() * 0.55, line.width() - canvas_.text_width(title, Face::LabelStrong) - px(14));
     // With one line, the keyIndex follows the record's fields if it fits.
@@ -686,6 +696,7 @@ class RevisionPainter {
     if (footer_lines_ == 1 && has_content) canvas_.controls(line);
     canvas_.member_link(line, line.width() - px(notice_.empty() ? 110 : 330));
     if (!notice_.empty()) {
+      if (footer_lines_ == 1) take_key_count(line);
       draw_notice(line);
       if (footer_lines_ == 1) return;
       line = canvas_.line_at(line.bottom(), line.height());

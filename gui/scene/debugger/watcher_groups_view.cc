@@ -796,7 +796,7 @@ class WatcherPainter {
     }
     canvas_.empty_state(
         area, text("No watchers on n{}.", scene_.member),
-        elsewhere.empty() ? "Start one with Watch, or: watch hello" : joined(elsewhere, " "));
+        elsewhere.empty() ? "To start one, type: watch hello" : joined(elsewhere, " "));
   }
 
   // The selected watcher if its reader is paused, or else a paused victim, or else any paused one.

@@ -26,7 +26,11 @@ Color line_color(const ScenarioRow& row) {
 
 // Fades what was drawn since `first`, because it has not happened yet.
 void fade_from(Picture& picture, std::size_t first) {
-  for (std::size_t i = first; i < picture.shapes.size(); ++i) picture.shapes[i].alpha = 0.5;
+  constexpr double kFaintestText = 0.8;  // that is still legible
+  for (Shape& shape : std::span(picture.shapes).subspan(first)) {
+    shape.alpha = shape.kind == Shape::Kind::Text ? kFaintestText : 0.5;
+    if (shape.pen == Color::Text) shape.pen = Color::Muted;
+  }
 }
 
 std::string row_name(const ScenarioRow& row) {

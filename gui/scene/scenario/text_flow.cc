@@ -62,7 +62,7 @@ void TextFlow::struck(const std::string& text) {
 }
 
 void TextFlow::link(const std::string& label, const std::string& name, const std::string& action) {
-  const Rect at = words(label, action.empty() ? Color::Wire : Color::Accent, Face::DenseStrong);
+  const Rect at = words(label, action.empty() ? Color::Frame : Color::Accent, Face::DenseStrong);
   if (!action.empty()) picture_.item({.area = at, .name = name, .view_action = action});
 }
 
@@ -76,7 +76,7 @@ void TextFlow::last_link(const std::string& label, const std::string& name,
 
 void TextFlow::icon_link(Icon icon, const std::string& name, const std::string& action) {
   const Rect at = take(px(kFlowLine), px(kFlowLine));
-  picture_.icon(icon, at.centre(), px(12), action.empty() ? Color::Wire : Color::Accent, 1.8);
+  picture_.icon(icon, at.centre(), px(12), action.empty() ? Color::Frame : Color::Accent, 1.8);
   if (!action.empty()) picture_.item({.area = at, .name = name, .view_action = action});
 }
 

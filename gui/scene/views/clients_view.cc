@@ -294,7 +294,7 @@ class ClientsPainter {
 
 Picture draw_clients(const Scene& scene) {
   if (scene.now.clients().empty())
-    return draw_empty_view(scene, "No requests yet.", "Try Put, or: put hello world1");
+    return draw_empty_view(scene, "No requests yet.", "To send one, type: put hello world1");
   return ClientsPainter(scene).draw();
 }
 

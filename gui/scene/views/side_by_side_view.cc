@@ -266,8 +266,23 @@ class SideBySidePainter {
       ranked.emplace_back(count_differences(picture_row(name)), name);
     std::ranges::stable_sort(ranked, std::ranges::greater(),
                              [](const auto& one) { return one.first; });
+    // The view that the comparison opened with keeps its tab when the user leaves it.
+    std::ranges::stable_partition(ranked,
+                                  [&](const auto& one) { return one.second == view_.name; });
     std::vector<std::string>& out = other_.offered_views.emplace();
     for (std::size_t i = 0; i < kOfferedViews; ++i) out.push_back(ranked[i].second);
+    return out;
+  }
+
+  // The tabs get room in the order of their rank, so that a click on one does not replace another.
+  std::set<const PictureRow*> tabs_that_fit(double room) const {
+    std::vector<const PictureRow*> wanted{&view_, &picture_row(kWhatHappenedView)};
+    for (const std::string& name : offered_views()) wanted.push_back(&picture_row(name));
+    std::set<const PictureRow*> out;
+    for (const PictureRow* row : wanted) {
+      const double width = tab_width(tab_label(*row));
+      if (width <= room && out.insert(row).second) room -= width;
+    }
     return out;
   }
 
@@ -282,13 +297,10 @@ class SideBySidePainter {
       if (&row != rows.front() && row.draw != draw_side_by_side) rows.push_back(&row);
     }
     std::vector<WhyButton> others;
-    double reserved = tab_width(tab_label(view_));
+    const std::set<const PictureRow*> tabs = tabs_that_fit(line.width());
     for (const PictureRow* row : rows) {
       const WhyButton tab{tab_label(*row), text("why view {}", row->name)};
-      const bool is_offered = row == &view_ || row == rows.front() ||
-                              std::ranges::count(offered_views(), row->name) > 0;
-      if (row == &view_) reserved = 0;
-      if (is_offered && tab_width(tab.label) + reserved <= line.width()) {
+      if (tabs.contains(row)) {
         draw_tab(line, tab, row == &view_);
       } else {
         others.push_back(tab);

@@ -276,7 +276,8 @@ TEST_F(SteadyViews, ACompactionKeepsItsValuesColumnsAndCountsAcrossACrash) {
   step_until("n1 commits a batch");
   expect({"batch 1: 3 deleted, on disk", "batch 2: next"});
   command("crash n1");
-  expect({"batch 1: 3 deleted, on disk", "A crash interrupted", "3 gone, 9 old records left"});
+  expect(
+      {"batch 1: 3 deleted, on disk", "A crash interrupted", "3 gone, 9 records up to it remain"});
   command("restart n1");
   expect({"batch 1: 3 deleted, on disk", "A crash interrupted", "batch 2: next", "3 gone"});
   step_until("n1 commits a batch of its compaction: 3 more records");
@@ -296,7 +297,7 @@ TEST_F(SteadyViews, ACrashUndoesTheBatchThatIsNotYetOnDisk) {
   step_until("n1 deletes 4 records");
   EXPECT_TRUE(scene::names(picture("revisions"), "8 gone"));
   command("crash n1");
-  EXPECT_TRUE(scene::names(picture("revisions"), "4 gone, 8 old records left"));
+  EXPECT_TRUE(scene::names(picture("revisions"), "4 gone, 8 records up to it remain"));
   EXPECT_FALSE(scene::names(picture("revisions"), "batch 2: 4 deleted"));
 }
 

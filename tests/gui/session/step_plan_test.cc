@@ -106,7 +106,7 @@ TEST_F(PlannedSteps, ACrashUndoesABatchOnlyUntilItIsCommitted) {
   EXPECT_THAT(committed, HasSubstr("a at revision 2, put 1; gone"));
   EXPECT_THAT(committed, HasSubstr("a at revision 6, put 5; version"));
   EXPECT_THAT(committed, HasSubstr("the compaction at 10 is scheduled on disk, not finished"));
-  EXPECT_THAT(committed, ::testing::ContainsRegex("not finished; 4 gone, [1-9] old records? left"));
+  EXPECT_THAT(committed, ::testing::ContainsRegex("not finished; 4 gone, [1-9] records? up to it"));
 }
 
 TEST_F(PlannedSteps, OverlappingWatchesAreNamedWhenTheyDeliver) {

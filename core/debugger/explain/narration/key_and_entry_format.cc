@@ -86,11 +86,11 @@ std::string describe_lease_response(const rpc::LeaseResponse& response) {
     return text("lease {} granted, TTL {} s", describe_lease(grant->id), grant->ttl);
   }
   if (const auto* kept = get_if<rpc::LeaseKeepAliveResponse>(&response)) {
-    if (kept->ttl <= 0) return text("lease {} has expired", describe_lease(kept->id));
+    if (kept->ttl <= 0) return text("there is no lease {}", describe_lease(kept->id));
     return text("lease {} renewed, TTL {} s", describe_lease(kept->id), kept->ttl);
   }
   if (const auto* left = get_if<rpc::LeaseTimeToLiveResponse>(&response)) {
-    if (left->ttl < 0) return text("lease {} has expired", describe_lease(left->id));
+    if (left->ttl < 0) return text("there is no lease {}", describe_lease(left->id));
     return text("lease {} has {} s left", describe_lease(left->id), left->ttl);
   }
   return {};

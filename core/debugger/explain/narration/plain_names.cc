@@ -18,16 +18,6 @@ const rpc::LeaseGrantResponse* grant_in(const client::Call& call) {
   return get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call.answer->response));
 }
 
-std::optional<Nanos> time_of_grant(const sim::World& world, LeaseId id) {
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) {
-      const auto* grant = grant_in(call);
-      if (grant != nullptr && grant->id == id) return call.returned;
-    }
-  }
-  return std::nullopt;
-}
-
 // Whether the word that follows is a key or a value.
 bool leads_to_user_text(std::string_view before) {
   if (!before.empty() && before.back() != ' ' && before.back() != '(') return true;
@@ -63,6 +53,16 @@ void spell_out_entries(std::string& sentence) {
 }
 
 }  // namespace
+
+std::optional<Nanos> time_of_grant(const sim::World& world, LeaseId id) {
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      const auto* grant = grant_in(call);
+      if (grant != nullptr && grant->id == id) return call.returned;
+    }
+  }
+  return std::nullopt;
+}
 
 std::vector<LeaseId> granted_leases(const sim::World& world, std::optional<LeaseId> last) {
   const std::optional<Nanos> until = last ? time_of_grant(world, *last) : world.now();

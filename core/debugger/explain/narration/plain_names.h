@@ -13,6 +13,8 @@
 
 namespace orrery::narration {
 
+// When a simulated client received this lease.
+std::optional<Nanos> time_of_grant(const sim::World& world, LeaseId id);
 // The leases that simulated clients have received, in that order: L1, L2, ... With `last`, the list ends at that one,
 // and is empty if no client has received it.
 std::vector<LeaseId> granted_leases(const sim::World& world, std::optional<LeaseId> last = {});

@@ -263,7 +263,11 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
     return explain_granted_ttl(inquiry, call);
   if (trace::message_in<rpc::LeaseTimeToLiveRequest, rpc::LeaseRequest>(request) != nullptr ||
       (call != nullptr && has_found_no_lease(*call))) {
-    return explain_lease(inquiry, lease_named_by(request));
+    const std::string sentence = explain_lease(inquiry, lease_named_by(request));
+    const bool is_unknown = sentence.empty() && call != nullptr && has_found_no_lease(*call);
+    return is_unknown ? "etcd answers the same for an ID that it never granted as for a lease that "
+                        "has ended. `lease list` prints the IDs."
+                      : sentence;
   }
   if (trace::message_in<rpc::LeaseKeepAliveRequest, rpc::LeaseRequest>(request) != nullptr)
     return explain_renewal(inquiry, lease_named_by(request));

@@ -8,6 +8,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/lock_holders.h"
 #include "explain/narration/step_context.h"
 #include "explain/narration/why/why.h"
 #include "explain/question/condition.h"
@@ -53,6 +54,8 @@ std::optional<WhyTopic> request_ended_by(const narration::StepScene& scene) {
 std::optional<WhyTopic> topic_ended_by(Inquiry& inquiry, std::size_t step) {
   const sim::Action action = inquiry.run().action_before(step);
   const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
+  if (!narration::new_holders_text(scene.before, scene.after).empty())
+    return LockTopic{.name = narration::most_holders(scene.after).back(), .is_about_holders = true};
   if (auto request = request_ended_by(scene)) return request;
   if (!scene.runs()) return std::nullopt;
   if (scene.is->raft.is_leader() && !scene.was->raft.is_leader() &&

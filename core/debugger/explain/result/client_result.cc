@@ -7,6 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/plain_names.h"
 #include "explain/result/client_harm.h"
 #include "explain/trace/request_text.h"
 #include "sim/invariants/quiescence_check.h"
@@ -94,6 +95,19 @@ bool is_negative(const rpc::Response& response) {
   return left != nullptr && left->granted_ttl <= 0;
 }
 
+// The time left moves with the time of the call. That a renewal or a new leader has restarted the TTL does not.
+Digest content_of_lease(const rpc::LeaseResponse& response, Nanos now, const sim::World& world) {
+  if (const auto* all = get_if<rpc::LeaseLeasesResponse>(&response))
+    return digest_of(all->leases.size());
+  const auto* left = get_if<rpc::LeaseTimeToLiveResponse>(&response);
+  if (left == nullptr) return 0;
+  const Nanos granted = narration::time_of_grant(world, left->id).value_or(now);
+  const std::int64_t seconds_since_grant = (now - granted.value()).value() / seconds(1).value();
+  const bool is_restarted =
+      left->granted_ttl > 0 && left->granted_ttl - left->ttl < seconds_since_grant;
+  return combine(digest_of(is_restarted), digest_of(left->keys.size()));
+}
+
 void add_answer(const client::Call& call, const sim::World& world, ClientResult& out) {
   const rpc::Response& response = call.answer->response;
   const auto* found = get_if<rpc::RangeResponse>(&response);
@@ -111,7 +125,9 @@ void add_answer(const client::Call& call, const sim::World& world, ClientResult&
   out.text = trace::result_detail(
       call.request, response, lease == nullptr ? trace::LeaseNames() : trace::LeaseNames(world));
   if (out.text.empty()) out.text = "OK";
-  if (lease == nullptr) out.content = combine(out.content, digest_of(out.text));
+  out.content =
+      combine(out.content, lease == nullptr ? digest_of(out.text)
+                                            : content_of_lease(*lease, call.invoked, world));
   if (granted == nullptr || has_lease(world, granted->id)) return;
   if (!invariants::was_revoked_by_a_client(world, granted->id)) out.kind = ResultKind::LeaseLost;
 }
@@ -154,12 +170,11 @@ std::int64_t horizon_of(const client::Watch& watch, const sim::World& world) {
 using ReceivedEvents = std::set<std::pair<std::int64_t, Blob>>;
 
 std::optional<mvccpb::Event> first_missed(const client::Watch& watch,
-                                          const ReceivedEvents& received, const sim::World& world,
+                                          const ReceivedEvents& received, std::int64_t last,
                                           const RunWitness& witness) {
   const std::int64_t first = watch.request.start_revision > 0
                                  ? watch.request.start_revision
                                  : watch.responses.front().header.revision + 1;
-  const std::int64_t last = world.recovery() ? 0 : horizon_of(watch, world);
   for (const mvccpb::Event& event : witness.history()) {
     if (event.kv.mod_revision > last) break;
     if (event.kv.mod_revision < first || !invariants::wants(watch.request, event)) continue;
@@ -200,13 +215,19 @@ void add_watch(const client::Watch& watch, const sim::World& world, const RunWit
     }
   }
   if (received.size() > 1) out.text = "receives " + count_text(received.size(), "event");
+  // A put returns before its event has reached the watch's client.
+  const bool may_arrive = watch.state == client::Watch::State::Open && watch.is_read() &&
+                          world.network().cuts().empty();
+  if (received.empty() && may_arrive && first_missed(watch, received, INT64_MAX, witness))
+    out.text += " yet";
   out.error = cancel_reason(watch);
   if (!out.error.empty()) {
     out.kind = ResultKind::Canceled;
     out.text = "canceled: " + out.error;
     out.content = digest_of(out.text);
   }
-  if (const auto missed = first_missed(watch, received, world, witness)) {
+  const std::int64_t horizon = world.recovery() ? 0 : horizon_of(watch, world);
+  if (const auto missed = first_missed(watch, received, horizon, witness)) {
     out.kind = ResultKind::MissedEvent;
     out.text = "misses " + event_name(*missed);
   }

@@ -42,6 +42,20 @@ TEST(Question, AKeyThatARestartedMemberHasYetToApplyIsNotCalledLost) {
   EXPECT_THAT(question.error().detail, HasSubstr("no running member has applied"));
 }
 
+TEST(Question, TheStepThatMakesASecondHolderIsAskedAboutAsThat) {
+  const AskedRun run(
+      "lock m --ttl=2 --name a\nas c2: lock m --name b &\nrun 1s\npause a\nuntil holders > 1 "
+      "within 10s");
+  const auto question = question_about(run.timeline(), StepTopic{run.timeline().position()});
+  ASSERT_TRUE(question);
+  EXPECT_EQ(question->found.sentence, run.ask("holders m").found.sentence);
+}
+
+TEST(Question, ALeaseThatWasNeverGrantedIsNotSaidToHaveExpired) {
+  const AskedRun run("lease timetolive 3e8f97d0a784c004");
+  EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("an ID that it never granted"));
+}
+
 TEST(Question, AProposalThatWasLostInAHealedPartitionStillLeadsToIt) {
   const AskedRun run("partition n3\nput k v --via n3 &\nrun 200ms\nheal\nrun 6s");
   EXPECT_THAT(chain_of(run.ask("request")), HasSubstr("Trigger: n3 is partitioned"));

@@ -75,6 +75,15 @@ class ClientResult(unittest.TestCase):
         self.assertRegex(after("scenario insert 6 freeze n1 for 500ms"), r"OK after 5\d\d ms \(was: OK\)")
         self.assertIn("(was: receives PUT a, with other contents)", after("scenario edit 6 put a 3"))
 
+    def test_a_restarted_ttl_is_another_result(self):
+        typed = "cluster 3\nlease grant 60\nrun 9s\ncrash leader\nrun 3s\nlease timetolive L1\nwhy r2\n"
+        printed = subprocess.run([ORRERY, "console"], input=typed, text=True, capture_output=True, check=True).stdout
+        self.assertRegex(printed, r'Without `crash leader`, .* answers "4\d s left"')
+
+    def test_a_watch_whose_event_is_on_its_way_has_nothing_yet(self):
+        self.assertRegex(result_of(0, "watch b --endpoints=n1", "put b 1 --endpoints=n3"), "receives nothing yet$")
+        self.assertRegex(result_of(0, "watch b --endpoints=n1", "put c 1 --endpoints=n3"), "receives nothing$")
+
     def test_a_watch_says_why_it_ended(self):
         self.assertIn("compacted", result_of(2, "put a 2", "compact 3", "watch a --rev=2", "run 1s"))
 

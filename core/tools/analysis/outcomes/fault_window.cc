@@ -68,9 +68,11 @@ FaultWindow window_between(const Baseline& on, const std::vector<const FaultMome
   const Nanos width = end.time - all[edges.first]->time.value();
   const FaultMoment& start = *all[edges.first];
   const bool is_in_one_line = closes && start.event && start.line == end.line;
-  std::string sentence = text("It works from {}{}",
-                              is_in_one_line ? text("\"{}\"", start.label) : moment_text(on, start),
-                              edges.knows_start ? "" : " or earlier");
+  std::string from = is_in_one_line ? text("\"{}\"", start.label) : moment_text(on, start);
+  // Nothing begins at the event at which the trials stopped, so its name would only mislead.
+  if (!edges.knows_start && start.event && !is_in_one_line)
+    from = "within " + excerpt(on.lines()[start.line].text);
+  std::string sentence = text("It works from {}{}", from, edges.knows_start ? "" : " or earlier");
   if (closes) {
     sentence += " until just before " + moment_text(on, end);
   } else if (edges.first == edges.last) {

@@ -427,7 +427,8 @@ Result<void> World::act(ActionContext& effects, const Restart& action) {
     return fail(Errc::NotFound, text("there is no member n{}", action.member));
   }
   if (member(action.member).up()) {
-    return fail(Errc::InvalidState, text("n{} is already up", action.member));
+    return fail(Errc::InvalidState,
+                text("n{} is already up; crash or stop it first", action.member));
   }
   if (!config_.program.empty() && action.force_new_cluster) {
     return fail(Errc::Unsupported,

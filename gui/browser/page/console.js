@@ -105,8 +105,9 @@ class Console {
     // The next command that waits would replace it at once.
     const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || this.run.core.inputs.length > 0);
     const news = lines.filter((one) => isOutput(one) || isError(one));
-    // Scenario has a request's short answer, a transaction's result, and its own lines.
-    const isShort = /^(as \w+: )?txn\b/.test(line) || news.map(({ text }) => text.trim()).join('\n').split('\n').length <= 2;
+    // Scenario has a request's short answer, a write's result, the events that watches print meanwhile, and its own lines.
+    const isShort = /^(as \w+: )?(etcdctl )?(txn|compact|compaction|run|settle|sleep|until|(put|del)(?!.*--prev-kv))\b/.test(line) ||
+      news.map(({ text }) => text.trim()).join('\n').split('\n').length <= 2;
     const isListed = this.shownScenario() && ((this.hasTakenSteps && isShort) || /^scenario\b/.test(line));
     if (news.length && !isListed) this.showSaid(true);
   }

@@ -21,6 +21,6 @@ def test_the_first_lab_opens_with_its_guide_and_its_cluster(drawn_text):
 
 def test_the_four_views_show_what_a_script_did(drawn_text, tmp_path):
     (tmp_path / "a.crank").write_text("cluster 3\nsettle\nwatch fruit/ --prefix --name shop\nput fruit/apple ripe\n")
-    text = drawn_text("--scenario", "a.crank", "--view", "debugger")
+    text = drawn_text("--scenario", "a.crank", "--view", "debugger", "--size", "1920x1080")
     assert all(title in text for title in ("Raft logs", "Revisions", "Watcher groups", "Interval tree"))
     assert all(word in text for word in ("fruit/apple", "shop", "synced"))

@@ -156,6 +156,8 @@ TEST_F(Newcomer, GoesToAMinorStepFromTheMenuBesideStep) {
 TEST_F(Newcomer, TheGuidedTourCoversEveryPartOfEveryLayout) {
   for (const LayoutSpec& layout : layouts()) {
     driver_.window().show_view(view_of(layout));
+    // A lecture hides the console once the caret has left it.
+    if (layout.name == "lecture") driver_.settle();
 
     driver_.press(Qt::Key_F1, Qt::ShiftModifier);
     QStringList messages;
@@ -166,7 +168,8 @@ TEST_F(Newcomer, TheGuidedTourCoversEveryPartOfEveryLayout) {
     const Area root = shell().dock_area()->plan().root;
     // The panels, the toolbar, the headline, the timeline and the console. A lecture hides the last two.
     const int bars = layout.name == "lecture" ? 2 : 4;
-    EXPECT_EQ(messages.size(), std::ssize(stacks_in(root)) + bars) << layout.name;
+    EXPECT_EQ(messages.size(), std::ssize(stacks_in(root)) + bars)
+        << layout.name << ": " << messages.join(u'\n').toStdString();
     EXPECT_FALSE(messages.join(u' ').contains(u"three views"_s));
   }
   apply_theme(Theme());

@@ -33,11 +33,18 @@ namespace {
 
 TempScope::TempScope() : before_(variable("TMPDIR")), alive_(O_CLOEXEC) {
   if (directory_.folder().empty() || !alive_.to.is_open()) return;
+  // On a busy machine, Ctrl-C can come before the cleaner has run far enough to leave the process group.
+  sigset_t from_terminal;
+  sigset_t blocked_before;
+  sigemptyset(&from_terminal);
+  for (const int signal : {SIGINT, SIGQUIT, SIGHUP}) sigaddset(&from_terminal, signal);
+  ::pthread_sigmask(SIG_BLOCK, &from_terminal, &blocked_before);
   cleaner_ = ::fork();
   if (cleaner_ == 0) {
     alive_.to.close();
     remove_when_closed(alive_.from.number(), directory_.folder());
   }
+  ::pthread_sigmask(SIG_SETMASK, &blocked_before, nullptr);
   ::setenv("TMPDIR", directory_.folder().c_str(), 1);
 }
 

@@ -124,7 +124,7 @@ def with_one_palette(frames: list[Image.Image]) -> list[Image.Image]:
     sheet = Image.new("RGB", (width, height * len(samples)))
     for row, frame in enumerate(samples):
         sheet.paste(frame, (0, row * height))
-    palette = sheet.quantize(UNCHANGED, Image.Quantize.MAXCOVERAGE)
+    palette = sheet.quantize(UNCHANGED, Image.Quantize.MAXCOVERAGE, kmeans=1)
     return [frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames]
 
 def changes_only(before: Image.Image, frame: Image.Image) -> Image.Image:

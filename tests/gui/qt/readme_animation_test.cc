@@ -42,17 +42,47 @@ class ReadmeAnimation : public ::testing::Test {
     return session().Controller::execute_quietly("expect " + condition);
   }
 
+  void show_an_election() {
+    shell().set_one_large_view(true);
+    session().explore();
+    user_.window().show_view(WindowView::Debugger);
+    user_.window().set_motion(Motion::Moves);
+    ASSERT_TRUE(leads(3));
+    const std::string cuts = "An etcd cluster in a simulator. Cut off its leader...";
+    ASSERT_TRUE(session().execute(u"partition n3"_s));
+    frame(1600, cuts);
+    const std::size_t cut = session().position();
+    ASSERT_TRUE(session().execute(u"until leader != n3 and leader != none within 10s"_s));
+    const std::size_t elected = session().position();
+    wait_for_summary(elected);
+    session().scrub(cut);
+    shell().raise_panel(u"cluster"_s);
+    const std::string elects = "...and the other members elect a new one.";
+    play_up_to(elected, 3100, elects);
+    ASSERT_TRUE(leads(1) || leads(2));
+    frame(1200, elects);
+    user_.window().set_motion(Motion::None);
+  }
+
+  // Unlike holds(), this adds no line to Scenario.
+  bool leads(std::uint32_t member) {
+    return user_.world().member(member).running().raft.is_leader();
+  }
+
+  void wait_for_summary(std::size_t position) {
+    while (session().branch_summary().ranks().size() < position) testing::WindowDriver::settle();
+  }
+
   void open_the_bug() {
     ASSERT_TRUE(user_.window().open(u"19179"_s));
     session().play_to_harm();
+    user_.window().notices().dismiss(Notice::Topic::Beside);
     testing::WindowDriver::settle();
   }
 
   void show_the_bug_happening() {
     const std::size_t harm = session().position();
-    while (session().branch_summary().ranks().size() < harm) {
-      testing::WindowDriver::settle();
-    }
+    wait_for_summary(harm);
     const std::vector<narration::Landmark> faults = session().branch_summary().faults();
     const auto crash = std::ranges::find_if(
         faults, [](const auto& one) { return one.label.find("crash") != std::string::npos; });
@@ -62,13 +92,14 @@ class ReadmeAnimation : public ::testing::Test {
         std::ranges::find_if(calls, [](const auto& one) { return one.label.starts_with("del"); });
     ASSERT_NE(deletion, calls.end());
     const std::size_t deleted = deletion->to;
-    // The film begins at rest, in the layout that draws the revisions and the watchers.
+    // The scene begins at rest, with the view that draws the revisions.
     user_.window().show_view(WindowView::Debugger);
     session().scrub(deletion->from);
+    shell().raise_panel(u"revisions"_s);
     testing::WindowDriver::settle();
     user_.window().set_motion(Motion::Moves);
     ASSERT_TRUE(holds("n1.exists(\"k1\")"));
-    const std::string deletes = "etcd bug #19179. A key is deleted.";
+    const std::string deletes = "Now a real bug, etcd #19179. A key is deleted.";
     frame(800, deletes);
     play_up_to(deleted, 1800, deletes);
     ASSERT_TRUE(holds("not n1.exists(\"k1\")"));
@@ -126,11 +157,12 @@ class ReadmeAnimation : public ::testing::Test {
 };
 
 TEST_F(ReadmeAnimation, EachFrameShowsWhatItsCaptionSays) {
+  ASSERT_NO_FATAL_FAILURE(show_an_election());
   ASSERT_NO_FATAL_FAILURE(open_the_bug());
   ASSERT_NO_FATAL_FAILURE(show_the_bug_happening());
   ASSERT_NO_FATAL_FAILURE(ask_why());
   ASSERT_NO_FATAL_FAILURE(rewind_to_the_faulty_line());
-  EXPECT_LE(recorder_.total_millis(), 20'000);
+  EXPECT_LE(recorder_.total_millis(), 26'000);
   EXPECT_GE(recorder_.moving_frames(), 30);
 }
 

@@ -44,5 +44,9 @@ orrery_unity(orrery-page)
 target_include_directories(orrery-page PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery-page PRIVATE orrery_session orrery_scene orrery_page_lab orrery_page_grader
   orrery_narration orrery_exceptions orrery_warnings)
+# A step runs little of these, so they trade speed for a smaller download.
+foreach(seldom_run console diagnose page_grader page_lab question)
+  target_compile_options(orrery_${seldom_run} PRIVATE $<$<CONFIG:Release>:-Oz>)
+endforeach()
 # labs/page runs wasm-opt itself, and -O0 keeps clang from running it too. With --no-wasm-opt, clang 19 does not link.
 target_link_options(orrery-page PRIVATE -mexec-model=reactor -O0 -Wl,--gc-sections,--strip-all,-z,stack-size=8388608)

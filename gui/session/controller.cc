@@ -105,6 +105,15 @@ bool Controller::execute_typed(std::string_view typed) {
   return done;
 }
 
+// Continue names no member, any more than a step does. But there is nothing to watch on one that is down.
+Controller::HeldMembers Controller::members_to_hold(const script::Command& command) const {
+  if (!is_stepping_ && !course::is_command(command.body, {"continue"})) return std::nullopt;
+  const std::array shown{member_for(scene::MemberTopic::Store),
+                         member_for(scene::MemberTopic::Watchers)};
+  const auto is_up = [&](std::uint32_t no) { return sim::find_running(world(), no) != nullptr; };
+  return is_stepping_ || std::ranges::all_of(shown, is_up) ? HeldMembers(shown) : std::nullopt;
+}
+
 bool Controller::perform(const std::string& line) {
   const Place before = place();
   const std::size_t branches = timeline().branches().size();
@@ -119,16 +128,7 @@ bool Controller::perform(const std::string& line) {
   if (const auto taken = lab_player_.take_input(*command)) return *taken;
   lab_player_.before_command();
   scenario_panels_->follow_run();
-  HeldMembers held;
-  if (is_stepping_ || course::is_command(command->body, {"continue"})) {
-    held =
-        std::array{member_for(scene::MemberTopic::Store), member_for(scene::MemberTopic::Watchers)};
-    // Continue names no member either, but there is nothing to watch on one that is down.
-    const auto is_down = [&](std::uint32_t no) {
-      return sim::find_running(world(), no) == nullptr;
-    };
-    if (!is_stepping_ && std::ranges::any_of(*held, is_down)) held.reset();
-  }
+  const HeldMembers held = members_to_hold(*command);
   script::Outcome outcome = run(*command, line);
   if (!opens_own_run(*command)) lab_player_.after_command(*command, outcome);
   const bool is_new_run = separate_replaced(*command);

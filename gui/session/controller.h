@@ -355,6 +355,7 @@ class Controller : public scene::RunFacts {
   void complain(const Error& error);
   bool refuse(std::string description);
   Place place() const;
+  HeldMembers members_to_hold(const script::Command& command) const;
   void moved(const Place& before, Route route = Route::Steps, HeldMembers held = {});
   void move_quietly(std::size_t position, Route route);
   void show_step_alone();

@@ -69,7 +69,7 @@ std::string switch_to(const SideBySide* other, Controller& host, std::size_t ask
   if (other == nullptr) return {};
   // The switch replaces `other`.
   const std::size_t step = other->timeline().position();
-  const std::string command(other->switch_command());
+  const std::string command = other->switch_command();  // NOLINT(*-unnecessary-copy-initialization)
   // Such a replay ends at the cursor, which has since gone to one of the story's rows.
   if (command.starts_with("without ") && !command.ends_with("--to-end"))
     host.execute(text("jump {}", asked_at));

@@ -332,14 +332,16 @@ class StoryTeller {
     return cause;
   }
 
+  std::string mechanism_of_turn(const std::string& cause) const {
+    if (turn_->is(EventKind::Expired))
+      return as_sentence(turn_->clause + (cause.empty() ? "" : ": " + cause));
+    return as_sentence(
+        text("{} and had no effect{}", turn_->clause, cause.empty() ? "" : ", because " + cause));
+  }
+
   std::string mechanism_of(const RunEvents& thread, const StoryRecord* hitch) const {
     std::string cause = cause_in(thread, hitch);
-    if (turn_ != nullptr && turn_->is(EventKind::Expired))
-      return as_sentence(turn_->clause + (cause.empty() ? "" : ": " + cause));
-    if (turn_ != nullptr) {
-      return as_sentence(
-          text("{} and had no effect{}", turn_->clause, cause.empty() ? "" : ", because " + cause));
-    }
+    if (turn_ != nullptr) return mechanism_of_turn(cause);
     const StoryRecord* lost = last_of(thread, unshared(EventKind::Disconnected));
     const StoryRecord* resumed = last_of(thread, unshared(EventKind::Resumed));
     const auto is_old = [](const StoryRecord& one) {

@@ -53,7 +53,7 @@ interface Placement { folded: string[]; guest: string; room: string; offer: stri
 interface OpenRun { id: number; name: string; edited: boolean; current: boolean; lab: boolean }
 interface Sentence { text: string; why: string; tone: number }
 interface WhyState { open: boolean; working: boolean; hint: string; featured: string[]; of_violation: boolean; tick_after: number }
-interface ScenarioState { offered: boolean; open: boolean; working: boolean; featured: string[] }
+interface ScenarioState { offered: boolean; open: boolean; working: boolean; hint: string; featured: string[] }
 interface ArmedCrash { words: string; tooltip: string; run_to_crash: string; send_put: string[]; cancel: string }
 interface Field { name: string; value: string; inside: Field[] }
 interface Choice { words: string; command: string; draft: boolean; look: string; more: Choice[] }

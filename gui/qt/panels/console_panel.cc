@@ -210,9 +210,9 @@ void ConsolePanel::show_answer(const QString& line, bool has_stepped) {
   if (is_listed || !is_query) return;
   if (answer.size() > 2) return show_transcript(true);
   // At the bottom of the window, the summary has room for a short answer.
-  if (is_in_scenario() && !has_stepped)
-    line_->card()->show_message(visible_text(answer.join(u'\n')),
-                                has_failed ? Color::Bad : Color::Text);
+  if (!is_in_scenario() || has_stepped) return;
+  line_->card()->show_message(visible_text(answer.join(u'\n')),
+                              has_failed ? Color::Bad : Color::Text);
 }
 
 void ConsolePanel::show_waiting() {

@@ -22,11 +22,6 @@ class RequestStory : public Workspace {
 
   void show_requests() { click(window().tools().views()->part(2)); }
 
-  void request(const QString& entry) {
-    click(window().tools().request());
-    user_.choose(entry);
-  }
-
   void new_cluster_with(const QString& field, const QString& value) {
     choose(u"File"_s, u"New cluster with options"_s);
     set(field, value);

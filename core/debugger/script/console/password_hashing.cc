@@ -173,9 +173,10 @@ std::string with_dotted_passwords(const std::string& line) {
     arguments.leave_out("--new-user-password");
     arguments.set(is_added ? "USER" : "VALUE", (is_added ? chosen->name + ":" : "") + stand_in);
   }
-  if (dotted.row->name == "when")
+  if (dotted.row->name == "when") {
     return line.substr(0, line.find(arguments.text("TEXT"))) +
            with_dotted_passwords(arguments.text("TEXT"));
+  }
   std::string out = to_text(dotted);
   for (std::size_t at = 0; (at = out.find(stand_in, at)) != std::string::npos;)
     out.replace(at, stand_in.size(), "\u2022\u2022\u2022\u2022");

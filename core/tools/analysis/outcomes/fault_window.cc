@@ -61,6 +61,12 @@ struct WindowEdges {
   bool knows_end = true;
 };
 
+// Nothing begins at the event at which the trials stopped, so its name would only mislead.
+std::string start_text(const Baseline& on, const FaultMoment& start, const WindowEdges& edges) {
+  if (edges.knows_start || !start.event) return moment_text(on, start);
+  return "within " + excerpt(on.lines()[start.line].text);
+}
+
 FaultWindow window_between(const Baseline& on, const std::vector<const FaultMoment*>& all,
                            const WindowEdges& edges) {
   const bool closes = edges.knows_end && edges.last + 1 < all.size();
@@ -68,11 +74,10 @@ FaultWindow window_between(const Baseline& on, const std::vector<const FaultMome
   const Nanos width = end.time - all[edges.first]->time.value();
   const FaultMoment& start = *all[edges.first];
   const bool is_in_one_line = closes && start.event && start.line == end.line;
-  std::string from = is_in_one_line ? text("\"{}\"", start.label) : moment_text(on, start);
-  // Nothing begins at the event at which the trials stopped, so its name would only mislead.
-  if (!edges.knows_start && start.event && !is_in_one_line)
-    from = "within " + excerpt(on.lines()[start.line].text);
-  std::string sentence = text("It works from {}{}", from, edges.knows_start ? "" : " or earlier");
+  std::string sentence =
+      text("It works from {}{}",
+           is_in_one_line ? text("\"{}\"", start.label) : start_text(on, start, edges),
+           edges.knows_start ? "" : " or earlier");
   if (closes) {
     sentence += " until just before " + moment_text(on, end);
   } else if (edges.first == edges.last) {

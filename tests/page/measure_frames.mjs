@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Measures the web app's frames in Chromium at 1440x900, on the clusters of gui_bench's StepInLayout. A frame costs the CPU time of the page's
+// Measures the web app's frames in Chromium at 1366x768, on the clusters of gui_bench's StepInLayout. A frame costs the CPU time of the page's
 // thread, with style, layout and painting, as Chromium's trace has it. A step's frame lasts from the click until its last picture is committed.
 // The core works in another thread, so this also reports the elapsed time until every panel has its picture. The machine must be idle.
 //   use: measure_frames.mjs CHROMIUM SITE [CLUSTER...]      CLUSTER: a name of kClusters; all by default
@@ -92,7 +92,7 @@ async function measure(name, layout) {
 }
 
 try {
-  await page.driver.resize(1440, 900);
+  await page.driver.resize(1366, 768);
   await page.click('#ways button', 'New cluster');
   await page.ask(kProbe);
   for (const name of wanted.length ? wanted : Object.keys(kClusters)) {

@@ -57,9 +57,11 @@ async function checkLayouts(prefix) {
       await check(prefix + layout, width, height);
       if (percent === '100' && width >= 1279 && await page.ask('at("layouts").offsetTop > at("crank").offsetTop')) faults.push(`${layout} at ${width} px: the toolbar wraps`);
       const now = await page.ask(kPlaces);
-      if (!places.has(width)) places.set(width, now);
+      // Where Scenario is shown, it has the prompt, and the timeline takes the bottom row.
+      const kind = `${width} ${await page.ask('at("run").classList.contains("in-scenario")')}`;
+      if (!places.has(kind)) places.set(kind, now);
       // The lecture layout has a larger headline.
-      if (layout !== 'lecture' && places.get(width) !== now) faults.push(`${prefix}${layout} at ${width} px: ${now}, and not ${places.get(width)}`);
+      if (layout !== 'lecture' && places.get(kind) !== now) faults.push(`${prefix}${layout} at ${width} px: ${now}, and not ${places.get(kind)}`);
     }
   }
 }

@@ -49,8 +49,9 @@ void note_without_steps(UserLine& line, const script::CommandBody& body,
 
 void note_with_steps(UserLine& line, const script::CommandBody& body,
                      const sim::Timeline& timeline) {
-  const sim::CommandMark& mark = timeline.branches()[timeline.branch()].commands.back();
-  if (mark.at != line.begin) return;
+  const auto& commands = timeline.branches()[timeline.branch()].commands;
+  if (commands.empty() || commands.back().at != line.begin) return;
+  const sim::CommandMark& mark = commands.back();
   const std::string meant = script::to_text(body);
   // The timeline has the password's hash, and so must everything else that is saved.
   if (mark.line != meant && script::may_hold_password(body)) line.text = mark.line;

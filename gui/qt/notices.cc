@@ -38,8 +38,8 @@ void MainWindow::place_notices() {
   // In a narrow window the name gives its room to the notices, and an icon opens the list of runs.
   runs_->set_bare(false);
   runs_->set_label(Icon::None, runs_->text());
-  constexpr int kNoticeWidth = 480;
-  if (runs_->sizeHint().width() > std::max(available_width / 3, available_width - kNoticeWidth)) {
+  const int notice_width = whole(theme_, 480);
+  if (runs_->sizeHint().width() > std::max(available_width / 3, available_width - notice_width)) {
     runs_->set_bare(true);
     runs_->set_label(Icon::Folder, runs_->text());
   }

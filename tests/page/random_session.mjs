@@ -108,7 +108,8 @@ async function readEveryPanel(step, chosen, pinned) {
 // A saved run keeps neither the offer to add the later lines, nor its lab, which hides the scenario and its map.
 function withoutSessionState(shown, isLab) {
   const { 'panel-scenario': lines, ...rest } = shown;
-  if (isLab) return { ...rest, headline: rest.headline.replace('What could go wrong?\n', '') };
+  // In Scenario's last row, the button of the invariants has no room for its name.
+  if (isLab) return { ...rest, invariants: '', headline: rest.headline.replace('What could go wrong?\n', '') };
   return { ...rest, 'panel-scenario': lines.replace(/Add the \d+ lines? that came later \| /, '') };
 }
 

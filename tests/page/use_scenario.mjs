@@ -150,7 +150,7 @@ async function findTwoHolders() {
   await click('outcomes', 'Two lock holders');
   await shows('scenario', /It works from/);
   await click('scenario', 'Why this result of line 3?');
-  await shows('why', /lost its key and did not notice/);
+  await shows('why', /no renewal reached the leader/);
   assert.match(await page.text('#told'), /lock1 and lock2/);
   await screenshot('holders');
 }

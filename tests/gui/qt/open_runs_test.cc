@@ -144,7 +144,9 @@ class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<
   void trigger_any(QMenu* menu) {
     Q_EMIT menu->aboutToShow();
     QList<QAction*> actions = menu->actions();
-    actions.removeIf([](const QAction* one) { return !is_offered(one); });
+    actions.removeIf([this](const QAction* one) {
+      return !is_offered(one) || (!edits_lines_ && one->text().contains(u"line"_s));
+    });
     if (actions.isEmpty()) return;
     QAction* action =
         actions[static_cast<qsizetype>(random_(static_cast<std::uint64_t>(actions.size())))];
@@ -205,6 +207,7 @@ class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<
   }
 
   RandomNumbers random_{GetParam()};
+  bool edits_lines_ = true;
   QStringList done_;
 };
 
@@ -237,6 +240,8 @@ TEST_P(RandomMenuActions, NoActionMakesAnEarlierStepUnreachableWithoutAConfirmat
     Digest digest;
   };
 
+  // An edit plays the scenario again in place of the run, and Undo is the way back.
+  edits_lines_ = false;
   std::vector<Visit> visits;
   user_.enter(u"put a 1"_s);
   for (int i = 0; i < 100; ++i) {

@@ -15,6 +15,7 @@
 #include "script/console/shell/paste.h"
 #include "script/console/shell/shell.h"
 #include "script/console/syntax/parser.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::gui {
 namespace {

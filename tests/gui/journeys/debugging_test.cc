@@ -252,8 +252,7 @@ TEST_F(LargeViewJourney, TheMapShowsItsRowsEvenAboveAnOpenConsole) {
   shell().console()->show_transcript(true);
   press("What could go wrong?");
   while (session().scenario_panels().has_work()) wait();
-  EXPECT_THAT(items("outcomes"),
-              AllOf(HasSubstr("n1 crashes"), HasSubstr("n3 is isolated")));
+  EXPECT_THAT(items("outcomes"), AllOf(HasSubstr("n1 crashes"), HasSubstr("n3 is isolated")));
   EXPECT_TRUE(view(u"scenario"_s).isVisible());
   press_in("previews", "Raft logs");
   EXPECT_EQ(views(), "raft-logs");

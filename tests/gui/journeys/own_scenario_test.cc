@@ -256,8 +256,9 @@ TEST_F(ScenarioJourney, APausedHoldersRowSaysThatItHoldsTheLock) {
 TEST_F(ScenarioJourney, AReportsCommandsAndItsSymptomGiveAScript) {
   paste("$ sleep 2\n$ etcdctl put a 1\nOK\n$ etcdctl get a\na\n1");
   find_outcome("A failed write that takes effect");
-  EXPECT_THAT(items("scenario"), AllOf(ContainsRegex(" for [0-9] s, after "), HasSubstr("takes effect"),
-                                       ContainsRegex("It works from .* until just before")));
+  EXPECT_THAT(items("scenario"),
+              AllOf(ContainsRegex(" for [0-9] s, after "), HasSubstr("takes effect"),
+                    ContainsRegex("It works from .* until just before")));
   EXPECT_THAT(headline(), HasSubstr("Found with"));
   choose(u"Edit"_s, u"Copy the scenario"_s);
   EXPECT_EQ(QApplication::clipboard()->text().toStdString(), script());

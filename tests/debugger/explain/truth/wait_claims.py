@@ -51,7 +51,8 @@ REQUESTS = [
     event("waited .* for the leader to receive it", lambda s: ends_wait(s, "MsgProp")),
     event(
         "waited .* for a quorum to write its entry to disk",
-        lambda s: ends_wait(s, "wal-sync|MsgAppResp"),
+        # Nothing has ended the wait of a request that has no response.
+        lambda s: ends_wait(s, "wal-sync|MsgAppResp") or (not s.call.ended and "no response yet" in s.answer.short),
     ),
     event(
         "has waited .* for a leader to confirm its read index",

@@ -22,7 +22,7 @@ const measuring = (ask, first) => `(async () => {
     return shows(words) ? Math.round(performance.now() - began) : -1;
   };
   ${ask};
-  return [await shown('${first}'), await shown('--election-timeout')];
+  return [await shown('${first}'), await shown('--pre-vote')];
 })()`;
 
 // The button also opens the panel, and so lays out and draws all others again.

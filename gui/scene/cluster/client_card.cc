@@ -5,6 +5,7 @@
 #include "base/strings/plural.h"
 #include "base/uncoded_errors.h"
 #include "explain/narration/key_and_entry_format.h"
+#include "explain/narration/plain_names.h"
 #include "explain/trace/request_text.h"
 #include "explain/trace/watch_obstacles.h"
 #include "gui/scene/actions/client_connections.h"
@@ -463,6 +464,10 @@ ClientCard card_of_client(const Scene& scene, std::uint32_t no) {
   if (out.lines.empty()) add_poll(client, out);
   if (out.lines.empty()) add_external_client(client, out);
   summarize(client, awaited != nullptr ? awaited : ended, out);
+  // A recorded command has a lease's ID where the user typed its name.
+  out.brief = narration::with_plain_names(std::move(out.brief), world);
+  for (CardLine& line : out.lines)
+    line.text = narration::with_plain_names(std::move(line.text), world);
   return out;
 }
 

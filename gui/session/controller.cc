@@ -106,7 +106,7 @@ bool Controller::execute_typed(std::string_view typed) {
   return done;
 }
 
-// Continue names no member, any more than a step does. But there is nothing to watch on one that is down.
+// Step and Continue keep the members that the views show. Continue lets them go if one of them is down.
 Controller::HeldMembers Controller::members_to_hold(const script::Command& command) const {
   if (!is_stepping_ && !course::is_command(command.body, {"continue"})) return std::nullopt;
   const std::array shown{member_for(scene::MemberTopic::Store),

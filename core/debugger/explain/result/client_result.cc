@@ -95,7 +95,8 @@ bool is_negative(const rpc::Response& response) {
   return left != nullptr && left->granted_ttl <= 0;
 }
 
-// The time left moves with the time of the call. That a renewal or a new leader has restarted the TTL does not.
+// The time that a lease has left depends on when the client asks, so it is left out. What counts is whether a renewal
+// or a new leader has restarted the TTL.
 Digest content_of_lease(const rpc::LeaseResponse& response, Nanos now, const sim::World& world) {
   if (const auto* all = get_if<rpc::LeaseLeasesResponse>(&response))
     return digest_of(all->leases.size());

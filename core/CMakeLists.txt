@@ -34,6 +34,7 @@ orrery_merge(proto raft disk wal backend mvcc datadir watch lease auth v2watch c
 orrery_merge(model client external_node sim linearizability INTO invariants)
 orrery_merge(narration trace why result question INTO explain)
 orrery_merge(flow debugger rule_catalog plain_code code_outline language etcdctl INTO console)
+orrery_merge(scenario outcomes INTO fuzz)
 orrery_merge(diagnose robustness exporter node_runner importer bug_catalog course raft_grader INTO function_grader)
 orrery_merge(net_json INTO net_server)
 orrery_merge(net_live net_client etcd mirror INTO confirm)

@@ -1,6 +1,8 @@
 #include "analysis/outcomes/fault_window.h"
 
 #include <algorithm>
+#include <functional>
+#include <numeric>
 #include <utility>
 
 #include "base/strings/excerpt.h"
@@ -13,7 +15,7 @@ namespace {
 
 // How many failpoints near a find are tried in its place.
 constexpr std::size_t kNearFailpoints = 24;
-// How many moments on each side of a find are tried for the edges of its window. Long trials get fewer.
+// How many moments on each side of a find are tried one by one. Long trials get fewer.
 constexpr std::size_t kLongestReach = 80;
 constexpr std::size_t kShortestReach = 2;
 constexpr std::size_t kStepsPerSide = 120'000;
@@ -53,46 +55,53 @@ std::string moment_text(const Baseline& on, const FaultMoment& moment) {
   return moment.event ? text("\"{}\" in {}", moment.label, line) : text("the start of {}", line);
 }
 
-// `all[first]` to `all[last]` work. An edge is known if the moment beyond it was tried, or if there is none.
-struct WindowEdges {
-  std::size_t first = 0;
-  std::size_t last = 0;
-  bool knows_start = true;
-  bool knows_end = true;
+// How far a window extends on one side of a find.
+struct WindowSide {
+  std::size_t moments = 0;
+  bool has_untried = false;
 };
 
-// Nothing begins at the event at which the trials stopped, so its name would only mislead.
-std::string start_text(const Baseline& on, const FaultMoment& start, const WindowEdges& edges) {
-  if (edges.knows_start || !start.event) return moment_text(on, start);
-  return "within " + excerpt(on.lines()[start.line].text);
+// `works(n)` tries the moment that is n away from the find, of `count` on this side. Beyond the first `reach`, the
+// distance doubles until a trial fails, and the edge is then found by bisection.
+WindowSide widen(std::size_t count, std::size_t reach,
+                 const std::function<bool(std::size_t)>& works) {
+  WindowSide out;
+  std::size_t failed = count + 1;
+  while (out.moments + 1 < failed) {
+    const std::size_t onward = out.moments < reach ? out.moments + 1 : 2 * out.moments;
+    const std::size_t next =
+        failed > count ? std::min(onward, count) : std::midpoint(out.moments, failed);
+    if (works(next)) {
+      out = {next, out.has_untried || next > out.moments + 1};
+    } else {
+      failed = next;
+    }
+  }
+  return out;
 }
 
+// The fault works at `all[first]` and at `all[last]`, but not at their outer neighbors.
 FaultWindow window_between(const Baseline& on, const std::vector<const FaultMoment*>& all,
-                           const WindowEdges& edges) {
-  const bool closes = edges.knows_end && edges.last + 1 < all.size();
-  const FaultMoment& end = *all[closes ? edges.last + 1 : edges.last];
-  const Nanos width = end.time - all[edges.first]->time.value();
-  const FaultMoment& start = *all[edges.first];
+                           std::size_t first, std::size_t last) {
+  const bool closes = last + 1 < all.size();
+  const FaultMoment& start = *all[first];
+  const FaultMoment& end = *all[closes ? last + 1 : last];
+  const Nanos width = end.time - start.time.value();
   const bool is_in_one_line = closes && start.event && start.line == end.line;
-  std::string sentence =
-      text("It works from {}{}",
-           is_in_one_line ? text("\"{}\"", start.label) : start_text(on, start, edges),
-           edges.knows_start ? "" : " or earlier");
+  std::string sentence = text(
+      "It works from {}", is_in_one_line ? text("\"{}\"", start.label) : moment_text(on, start));
   if (closes) {
     sentence += " until just before " + moment_text(on, end);
-  } else if (edges.first == edges.last) {
-    sentence += " on";
   } else {
-    sentence += text("{} {}", edges.knows_end ? " to" : ", and still at", moment_text(on, end));
+    sentence += first == last ? " on" : " to " + moment_text(on, end);
   }
   // The simulator gives no time to work that needs neither the disk nor the network.
   if (width == Nanos(0)) {
-    const std::string steps = count_text(end.position - all[edges.first]->position, "step");
+    const std::string steps = count_text(end.position - start.position, "step");
     return {closes ? text("{}, a window of only {}.", sentence, steps) : sentence + ".", width};
   }
-  std::string_view bound = closes && edges.knows_start ? "" : "at least ";
-  if (closes && end.time > all[edges.last]->time + kSharpEdge.value())
-    bound = edges.knows_start ? "up to " : "about ";
+  std::string_view bound = closes ? "" : "at least ";
+  if (closes && end.time > all[last]->time + kSharpEdge.value()) bound = "up to ";
   return {text("{}, a window of {}{}.", sentence, bound, narration::time_text(width)), width};
 }
 
@@ -120,17 +129,16 @@ void add_window(Find& find, const FaultStage& stage, const FindCheck& check,
   const auto own = static_cast<std::size_t>(at - all.begin());
   const std::size_t reach =
       std::clamp(kStepsPerSide / (find.trial.steps + 1), kShortestReach, kLongestReach);
-  WindowEdges edges{own, own};
-  while (edges.first > 0 && own - edges.first < reach && works(edges.first - 1)) --edges.first;
-  while (edges.last + 1 < all.size() && edges.last - own < reach && works(edges.last + 1))
-    ++edges.last;
-  edges.knows_start = edges.first == 0 || own - edges.first < reach;
-  edges.knows_end = edges.last + 1 == all.size() || edges.last - own < reach;
+  const WindowSide before = widen(own, reach, [&](std::size_t n) { return works(own - n); });
+  const WindowSide after =
+      widen(all.size() - own - 1, reach, [&](std::size_t n) { return works(own + n); });
   if (!progress.lasts(0, 0)) return;
-  find.window = window_between(on, all, edges);
+  find.window = window_between(on, all, own - before.moments, own + after.moments);
+  if (before.has_untried || after.has_untried)
+    find.window->sentence += " Only some of the moments in between were tried.";
   // The step that opens the window is the one that matters, and not the last one before the fault.
-  if (const FaultMoment& opening = *all[edges.first];
-      edges.knows_start && opening.event && opening.line == found.moment.line)
+  if (const FaultMoment& opening = *all[own - before.moments];
+      opening.event && opening.line == found.moment.line)
     found.description = describe(found.fault, opening, on.lines());
 }
 

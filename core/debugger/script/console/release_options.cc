@@ -106,7 +106,7 @@ Result<ReleaseOptions> binaries_of(const std::string& release, const std::string
 std::string bugs_text(const std::vector<BugSet>& bugs) {
   if (bugs.empty()) return {};
   const bool same = std::ranges::all_of(bugs, [&](const BugSet& q) { return q == bugs[0]; });
-  if (same) return ", quirks " + server::to_text(bugs[0]);
+  if (same) return ", bugs " + server::to_text(bugs[0]);
   std::string out;
   for (std::size_t i = 0; i < bugs.size(); ++i) {
     out += text(", n{}: {}", i + 1, bugs[i].empty() ? "none" : server::to_text(bugs[i]));

@@ -8,7 +8,9 @@ import subprocess
 from pathlib import Path
 
 MOST_MEMBERS = 4
-COMMON_FLAGS = ["--snapshot-count=4", "--pre-vote=false", "--strict-reconfig-check=false", "--max-txn-ops=1"]
+SNAPSHOT_COUNT = 4
+SNAPSHOT_FLAG = f"--snapshot-count={SNAPSHOT_COUNT}"
+COMMON_FLAGS = [SNAPSHOT_FLAG, "--pre-vote=false", "--strict-reconfig-check=false", "--max-txn-ops=1"]
 FLAGS_OF_36 = ["--max-learners=2", "--max-learners=0"]
 KEYS = ["a", "b", "c"]
 LOGINS = ["root:pw", "root:pw", "alice:pw", "alice:wrong", ""]
@@ -130,12 +132,23 @@ class CalmScript:
         if is_learner and self.up and self.random.randrange(2):
             self.add(f"member promote {name}{self.via()}", "run 20ms")
 
+    def reach_snapshot(self) -> None:
+        """Writes until a snapshot is due, if the members take them.
+
+        Only a member without a snapshot can rebuild its backend, and etcd's longer log gets its first one sooner.
+        """
+        if any(SNAPSHOT_FLAG in line for line in self.lines):
+            put = f"put a 0 --endpoints={self.leader}" + (" --user=root:pw" if self.has_auth else "")
+            self.add(*[put] * (SNAPSHOT_COUNT + 1))
+
     def outage(self) -> None:
         """Ends a member, and mostly starts it again."""
         member = self.random.choice(self.up)
         end = self.random.choice([f"stop {member}", f"stop {member}", f"crash {member} keep all"])
-        self.add("run 300ms", end)
         damage = self.random.choice([f"wipe {member}", f"truncate {member} db 0", *[""] * 8])
+        if damage.startswith("truncate"):
+            self.reach_snapshot()
+        self.add("run 300ms", end)
         if damage:
             self.add(damage)
         if self.random.randrange(4):

@@ -30,7 +30,6 @@ ETCD_ENVIRONMENT = {"GOMAXPROCS": "1", "GOGC": "400"}
 # The first difference of each calm script that meets a limit in docs/reference/differences.md.
 LISTED = {
     7: "line 25, `run 4s`: n3 is up (the simulator: down)",  # "A new etcd cluster logs ... its version"
-    86: "line 29, `run 4s`: n1 is panicked (the simulator: down)",  # "... reaches --snapshot-count later"
     123: "line 21, `run 4s`: n1 is up (the simulator: panicked)",  # "etcd can take seconds to stop and start again"
     127: "line 28, `run 4s`: n2 is panicked (the simulator: down)",  # as 7
     288: "line 17, `run 4s`: n1 is down (the simulator: panicked)",  # "... performs --force-new-cluster as one step"

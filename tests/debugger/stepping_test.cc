@@ -88,6 +88,13 @@ TEST_F(Stepping, FollowStartsAFinishedRequestOver) {
   EXPECT_THAT(run("follow"), HasSubstr("c1 sends the get call"));
 }
 
+TEST_F(Stepping, FollowBeginsAtTheClientsLineThatSends) {
+  run("put a 1");
+  EXPECT_THAT(run("follow"), AllOf(HasSubstr("unary_call.cc"), HasSubstr("context.send(")));
+  run(text("jump {}\nwatch a --name w1\nsettle", length()));
+  EXPECT_THAT(run("follow r2"), AllOf(HasSubstr("watch_stream.cc"), HasSubstr("context.send(")));
+}
+
 TEST_F(Stepping, FollowTakesAReadThroughTheQuorumCheck) {
   via_follower("get a");
   expect_in_order(follow_to_end(), {"for the read loop", "MsgReadIndex", "MsgHeartbeatResp",

@@ -605,14 +605,6 @@ class RevisionPainter {
     return text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key"));
   }
 
-  // A compaction's counts include the keys that are not shown, so the line must say that there are such.
-  void take_key_count(Rect& line) {
-    const std::string count = key_count();
-    if (count.empty() || !canvas_.is_at_rest() || line.width() < px(360)) return;
-    canvas_.write(line, count, Color::Muted, Face::Small, Align::Right);
-    line = line.adjusted(0, 0, -canvas_.text_width(count, Face::Small) - px(10), 0);
-  }
-
   void draw_key_details(const Rect& line) {
     const auto [title, alternatives] = describe(described_row());
     canvas_.picture().item({.area = line, .name = title + ": " + alternatives.front()});
@@ -696,7 +688,6 @@ class RevisionPainter {
     if (footer_lines_ == 1 && has_content) canvas_.controls(line);
     canvas_.member_link(line, line.width() - px(notice_.empty() ? 110 : 330));
     if (!notice_.empty()) {
-      if (footer_lines_ == 1) take_key_count(line);
       draw_notice(line);
       if (footer_lines_ == 1) return;
       line = canvas_.line_at(line.bottom(), line.height());
@@ -712,7 +703,14 @@ class RevisionPainter {
     if (has_legend()) draw_legend(canvas_.line_at(line.bottom(), line.height()));
   }
 
+  // A notice may have the only line of the footer, and a compaction's counts include the keys that are not shown.
   std::string subtitle() const {
+    const std::string state = store_state();
+    const std::string count = notice_.empty() || footer_lines_ > 1 ? "" : key_count();
+    return count.empty() || state.empty() ? count + state : count + "; " + state;
+  }
+
+  std::string store_state() const {
     // The footer describes a compaction that is not finished.
     const bool is_compacted =
         window_.compacted() != 0 && window_.job() == nullptr && !is_compaction_interrupted();

@@ -182,6 +182,15 @@ TEST(Shells, WithTheLostDeleteBugOnTheRevisionsViewShowsATombstoneMissingFromThe
   EXPECT_TRUE(says(revisions(), "k1 at revision 7, deleted; acknowledged"));
 }
 
+TEST(Shells, ASmallRevisionsViewCountsTheKeysThatItLeavesOutDuringACompaction) {
+  TestConsole console;
+  console.run("cluster 1\nrepeat 10 put k% v%\nhold n1 compact\ncompact 11\nsettle");
+  const sim::World& now = console.interpreter.world();
+  const Picture small = draw_revisions(panel_scene(now, now, Size(420, 190)));
+  EXPECT_TRUE(says(small, "Compact")) << small.text_twin();
+  EXPECT_NE(small.subtitle.find(" of 10 keys"), std::string::npos) << small.subtitle;
+}
+
 TEST(Shells, WithTheAuthRevisionBugOnTheViewsShowARefusedEntryAndADivergedMember) {
   TestConsole console;
   console.run(

@@ -229,7 +229,15 @@ void add_map_heading(TextFlow& flow, const OutcomesModel& model) {
   flow.button("Faults", "outcomes menu faults", model.menu == "faults", true);
   flow.button("Find an outcome", "outcomes menu find", model.menu == "find", true);
   if (!model.finds.empty())
-    flow.button(counted(model.finds.size(), "find"), "outcomes menu finds", model.menu == "finds");
+    flow.button(counted(model.finds.size(), "find"), "outcomes menu finds", false);
+  flow.new_line(4);
+}
+
+// The search covers every line, so the map's choice of lines would mislead here.
+void add_finds_heading(TextFlow& flow) {
+  flow.new_line(6);
+  flow.button("Back to the map", "outcomes menu finds", false);
+  flow.button("Find an outcome", "outcomes menu find", false, true);
   flow.new_line(4);
 }
 
@@ -330,7 +338,7 @@ Picture draw_outcomes(const OutcomesModel& model, const Scene& scene) {
   if (model.rows.empty()) return canvas.finish({});
   const double margin = canvas.px(kMapMargin);
   TextFlow above(scene, canvas, margin, canvas.width() - margin);
-  add_map_heading(above, model);
+  model.menu == "finds" ? add_finds_heading(above) : add_map_heading(above, model);
   model.menu.empty() ? add_map_legend(above, model) : add_map_menu(above, model);
   above.place(canvas, 0, canvas.height());
   if (!model.menu.empty()) return canvas.finish({});

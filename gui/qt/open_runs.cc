@@ -90,7 +90,9 @@ void MainWindow::follow_runs() {
 
 void MainWindow::show_run(RunId id) {
   player_->stop();
-  if (session_->switch_run(id)) show_shell();
+  // Showing a layout closes the map, which the other run may have open.
+  if (!shows_shell()) show_shell();
+  if (session_->switch_run(id)) main_part()->setFocus();
 }
 
 void MainWindow::show_next_run() {

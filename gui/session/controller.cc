@@ -138,7 +138,7 @@ bool Controller::perform(const std::string& line) {
   for (const std::string& one : poll_clients(session().interpreter())) say(LineKind::Note, one);
   if (is_new_run && course::is_command(command->body, {"rerun"})) show_edited_function();
   if (is_new_run) {
-    restore_view();
+    restore_view(session().take_loaded_view());
     return !outcome.error.has_value();
   }
   const bool is_refused = outcome.error && position() == before.position;

@@ -382,7 +382,7 @@ class Controller : public scene::RunFacts {
 
   // -- saved_view.cc
   std::vector<script::RecordedProbe> view_lines() const;
-  void restore_view();
+  void restore_view(const std::vector<script::RecordedProbe>& lines);
   bool restore_headline(std::string_view name, std::string_view words);
 
   // -- controller_attempt.cc
@@ -403,6 +403,7 @@ class Controller : public scene::RunFacts {
   void announce_runs();
   void leave_run();
   void enter_run();
+  void return_to_run();
   void begin(RunDocument next);
   static void keep_replaced(void* controller, const script::Interpreter& replaced);
   void show_edited_function();

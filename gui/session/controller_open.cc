@@ -202,7 +202,7 @@ Result<script::Outcome> Controller::take_over(const std::string& line, std::uint
   say(LineKind::Command, line);
   show(outcome);
   notify(Change::Console);
-  restore_view();
+  restore_view(session().take_loaded_view());
   return outcome;
 }
 

@@ -29,6 +29,7 @@ void Controller::announce_runs() {
 }
 
 void Controller::leave_run() {
+  document().left_view = view_lines();
   explainer_->close();
   lab_player_.keep_record();
   stop_listening(session().interpreter());
@@ -44,7 +45,7 @@ void Controller::enter_run() {
   pinned_ = false;
   selection_ = {};
   error_message_.clear();
-  scenario_panels_->reset();
+  scenario_panels_->enter_run();
   forget_timeline();
   index_.follow();
   forget_derived();
@@ -55,6 +56,11 @@ void Controller::enter_run() {
                            Change::Console, Change::Explanation}) {
     notify(one);
   }
+}
+
+void Controller::return_to_run() {
+  enter_run();
+  restore_view(std::exchange(document().left_view, {}));
 }
 
 void Controller::begin(RunDocument next) {
@@ -99,7 +105,7 @@ bool Controller::switch_run(RunId id) {
   if (id == document().id) return true;
   leave_run();
   runs_.switch_to(id);
-  enter_run();
+  return_to_run();
   return true;
 }
 
@@ -117,7 +123,7 @@ bool Controller::close_run(RunId id, Unsaved unsaved) {
   }
   leave_run();
   runs_.close(id);
-  enter_run();
+  return_to_run();
   return true;
 }
 

@@ -12,6 +12,7 @@
 #include "course/file_session.h"
 #include "gui/session/lesson.h"
 #include "script/console/runs/incremental_save.h"
+#include "script/console/runs/saved_run.h"
 
 namespace orrery::gui {
 
@@ -89,6 +90,7 @@ struct RunDocument {
   std::string findings = {};
   std::vector<CursorPosition> undo_stack = {};
   std::vector<CursorPosition> redo_stack = {};
+  std::vector<script::RecordedProbe> left_view = {};  // what it showed when the user left it
   bool shows_scenario = false;
   bool has_strayed = false;  // the student has added steps since the lab's last narration
 

@@ -1,6 +1,6 @@
-// Writes the `view` lines of a saved run, and shows the same again when it is opened: the headline, the answer of Why?
-// and side by side. docs/reference/formats/run.md lists the lines. They name things, and none of their text is
-// executed.
+// Writes the `view` lines of a run, and shows the same again when it is opened or the user returns to it: the headline,
+// the answer of Why? and side by side. docs/reference/formats/run.md lists the lines. They name things, and none of
+// their text is executed.
 #include <algorithm>
 #include <utility>
 
@@ -40,8 +40,7 @@ std::vector<script::RecordedProbe> Controller::view_lines() const {
   return out;
 }
 
-void Controller::restore_view() {
-  const std::vector<script::RecordedProbe> lines = session().take_loaded_view();
+void Controller::restore_view(const std::vector<script::RecordedProbe>& lines) {
   if (lines.empty()) return;
   const std::size_t saved_at = position();
   for (const script::RecordedProbe& line : lines) {
@@ -49,7 +48,7 @@ void Controller::restore_view() {
         restore_headline(line.label, line.text) ||
         (!runs_own_code(world()) && explainer_->restore(line.label, line.text));
     scrub(saved_at);
-    if (is_restored) continue;
+    if (is_restored || line.line == 0) continue;
     note(text("Line {} of the saved run does not fit it, and was left out: view {}", line.line,
               excerpt(line.label + " " + line.text)));
   }

@@ -72,16 +72,6 @@ std::string OutcomeMapPanel::headline() const {
   return is_there ? added_->sentence : "";
 }
 
-void OutcomeMapPanel::reset() {
-  outcomes_ = {};
-  is_shown_ = false;
-  map_.reset();
-  tried_.reset();
-  added_.reset();
-  finds_.clear();
-  subject_id_ = during_id_ = 0;
-}
-
 // The index of this line of the scenario among `lines`, or else of the next one that they have.
 std::size_t OutcomeMapPanel::index_near(const scenario::UserLines& lines, std::uint64_t id) const {
   const scenario::UserLines& all = scenario().lines();

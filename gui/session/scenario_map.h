@@ -32,7 +32,6 @@ class OutcomeMapPanel {
   // Tries some more faults.
   void advance();
   void hide() { is_shown_ = outcomes_.is_working = false; }
-  void reset();
 
   bool is_shown() const { return is_shown_; }
   const scene::OutcomesModel& model() const { return outcomes_; }

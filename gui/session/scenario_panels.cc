@@ -20,7 +20,7 @@ bool ScenarioPanels::is_offered() const {
 }
 
 bool ScenarioPanels::shows_lines() const {
-  return is_offered() && (host_.document().shows_scenario || map_.is_shown());
+  return is_offered() && (host_.document().shows_scenario || map_->is_shown());
 }
 
 bool ScenarioPanels::has_work() const {
@@ -58,10 +58,11 @@ void ScenarioPanels::prepare_for(std::string_view typed) {
   if (std::ranges::any_of(paste.lines, acts)) host_.scrub(host_.branch().length());
 }
 
-void ScenarioPanels::reset() {
+void ScenarioPanels::enter_run() {
   looked_at_.reset();
   lines_.reset();
-  map_.reset();
+  std::erase_if(maps_, [&](const auto& one) { return host_.runs_.find(one.first) == nullptr; });
+  map_ = &maps_.try_emplace(host_.document().id, host_, lines_).first->second;
 }
 
 void ScenarioPanels::open_for_saved_run() {
@@ -79,7 +80,7 @@ void ScenarioPanels::changed() {
 
 void ScenarioPanels::advance() {
   if (host_.is_busy() || !has_work()) return;
-  lines_.is_stale() ? (void)catch_up(kStepsWitnessedAtOnce) : map_.advance();
+  lines_.is_stale() ? (void)catch_up(kStepsWitnessedAtOnce) : map_->advance();
 }
 
 // Returns true once the models describe the run.
@@ -87,7 +88,7 @@ bool ScenarioPanels::catch_up(std::size_t max_steps) {
   const ScenarioLinesPanel::Listing listing = lines_.catch_up(max_steps);
   if (listing == ScenarioLinesPanel::Listing::Stopped) apply("scenario close");
   if (listing != ScenarioLinesPanel::Listing::Current) return false;
-  if (map_.follow_lines() && map_.is_shown()) changed();
+  if (map_->follow_lines() && map_->is_shown()) changed();
   return true;
 }
 
@@ -99,7 +100,7 @@ std::string ScenarioPanels::script() {
 }
 
 bool ScenarioPanels::escape() {
-  if (!map_.is_shown()) return false;
+  if (!map_->is_shown()) return false;
   if (!map_model().menu.empty()) {
     apply("outcomes menu " + map_model().menu);
   } else {
@@ -122,9 +123,9 @@ void ScenarioPanels::apply(std::string_view action) {
     if (map_model().menu != "find") apply("outcomes menu find");
   } else if (is_of_lines && (parsed.verb == "open" || parsed.verb == "close")) {
     host_.document().shows_scenario = parsed.verb == "open";
-    if (parsed.verb == "close") map_.hide();
+    if (parsed.verb == "close") map_->hide();
   } else if (catch_up(SIZE_MAX)) {
-    is_of_lines ? lines_.apply(parsed) : map_.apply(parsed);
+    is_of_lines ? lines_.apply(parsed) : map_->apply(parsed);
     if (shows_lines()) catch_up(kStepsWitnessedAtOnce);
   }
   if (host_.stand() != before) looked_at_ = host_.stand();

@@ -9,6 +9,7 @@
 
 #include <array>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -50,7 +51,7 @@ inline constexpr std::array kLineCommands{
 
 class ScenarioPanels {
  public:
-  explicit ScenarioPanels(Controller& host) : host_(host), lines_(host), map_(host, lines_) {}
+  explicit ScenarioPanels(Controller& host) : host_(host), lines_(host) { enter_run(); }
 
   // -- Actions
   // Unknown actions change nothing.
@@ -66,22 +67,22 @@ class ScenarioPanels {
   // A lab has no scenario: its lines belong to its author.
   bool is_offered() const;
   bool shows_lines() const;
-  bool shows_map() const { return map_.is_shown(); }
+  bool shows_map() const { return map_->is_shown(); }
   bool has_work() const;
   // Whether a line that is typed now goes to the end of the scenario. Otherwise it acts at the cursor, in a new branch.
   bool prompt_appends() const;
   const char* prompt_hint() const;
   const scene::ScenarioModel& lines_model() const { return lines_.model(); }
-  const scene::OutcomesModel& map_model() const { return map_.model(); }
+  const scene::OutcomesModel& map_model() const { return map_->model(); }
   // Whether these words of a search or a question ask if something can happen, as Find an outcome does.
   bool answers(std::string_view words) const;
   // What the tried or found fault does, while the cursor is at that fault; otherwise empty.
-  std::string headline() const { return map_.headline(); }
+  std::string headline() const { return map_->headline(); }
 
   // -- For the controller
   void follow_run() { lines_.follow_run(); }
   // Another run has become current.
-  void reset();
+  void enter_run();
 
  private:
   bool catch_up(std::size_t max_steps);
@@ -90,7 +91,8 @@ class ScenarioPanels {
 
   Controller& host_;
   ScenarioLinesPanel lines_;
-  OutcomeMapPanel map_;
+  std::map<RunId, OutcomeMapPanel> maps_;  // each open run keeps its map and its finds
+  OutcomeMapPanel* map_ = nullptr;         // the current run's
   // Where a click in one of the two panels has put the cursor. The user looks there, and has not gone back to act.
   std::optional<CursorPosition> looked_at_;
 };

@@ -143,15 +143,28 @@ async function clickTheTimeline() {
   await page.until(async () => await marks() !== before);
 }
 
+// Returns to the run whose entry in the list has these words.
+async function visitAnotherRun(words) {
+  await page.click('#file-menu');
+  await page.click('#menu button', 'Empty cluster');
+  await page.until(() => page.ask(`!document.querySelector('#panel-outcomes')?.offsetParent && !document.querySelector('#panel-why')?.offsetParent`));
+  await page.click('#name');
+  await page.click('#menu button', words);
+}
+
 async function findTwoHolders() {
   for (const line of ['cluster 3', 'lock m', 'lock m']) await page.type(line);
   await page.click('#outcomes');
   await click('outcomes', 'Find an outcome');
   await click('outcomes', 'Two lock holders');
   await shows('scenario', /It works from/);
+  await visitAnotherRun('pause');
+  await shows('outcomes', /Keep/);
   await click('scenario', 'Why this result of line 3?');
   await shows('why', /no renewal reached the leader/);
   assert.match(await page.text('#told'), /lock1 and lock2/);
+  await visitAnotherRun('pause');
+  await shows('why', /no renewal reached the leader/);
   await screenshot('holders');
 }
 

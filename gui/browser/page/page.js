@@ -109,7 +109,8 @@ class Page {
   async enter(begin, layout = this.host.layout?.name ?? 'debugger') {
     this.router?.push();
     this.run.pin(0);
-    await this.host.showLayout(layout, '');
+    this.isOpening = true;
+    await this.host.showLayout(layout, '').finally(() => { this.isOpening = false; });
     await this.crank.followLayout();
     // Until the panels are drawn again, they would show the previous run under the new one's name.
     const reveal = () => at('run').classList.remove('opening');
@@ -156,8 +157,7 @@ class Page {
     if (lab) return this.beginLab(lab, text);
     // What can't be opened changes nothing.
     if (!await this.loadText(file.name.replace(/[^\w.-]+/g, '_'), text)) return this.run.complain(this.run.stand.refused);
-    this.isOpening = true;
-    return this.enter(() => this.run.act('stand')).finally(() => { this.isOpening = false; });
+    return this.enter(() => this.run.act('stand'));
   }
 
   async loadText(path, text, isDraft = false) {

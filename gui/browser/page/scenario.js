@@ -25,7 +25,7 @@ class Scenario {
     /** Of the moves of a drag that arrive during an action, only the last one matters. */
     this.nextMove = '';
     run.addEventListener('stand', () => this.follow(run.stand.scenario));
-    run.addEventListener('layout', () => this.showsMap && this.apply('outcomes close'));
+    run.addEventListener('layout', () => !page.isOpening && this.showsMap && this.apply('outcomes close'));
     at('outcomes').onclick = () => this.toggleMap();
   }
 

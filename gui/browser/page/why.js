@@ -21,7 +21,7 @@ class Why {
     this.timer = 0;
     run.addEventListener('stand', () => this.follow(run.stand.why));
     run.addEventListener('chosen', () => this.apply('select'));
-    // A file that is being opened may have been saved with featured panels.
+    // A run keeps its featured panels while it is opened, or left for another.
     run.addEventListener('layout', () => !page.isOpening && run.stand?.why.featured.length && this.apply('why uncompare'));
     at('why').onclick = () => this.toggle('why headline');
   }

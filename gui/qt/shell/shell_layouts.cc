@@ -261,7 +261,7 @@ void WindowShell::follow_lab() {
   if (std::exchange(has_guide_, lab.has_guide()) != lab.has_guide()) {
     // The panels that another lab featured go with it.
     std::erase_if(plans_, [this](const auto& one) { return !rearranged_.contains(one.first); });
-    show_plan(rearranged_.contains(layout_) ? own_plan() : default_plan({}));
+    dock(rearranged_.contains(layout_) ? own_plan() : default_plan({}));
   }
   // A question must be visible while it waits for an answer.
   const PanelStack* card = dock_area_->card_of(q(kGuidePanel));
@@ -277,7 +277,7 @@ void WindowShell::follow_program() {
   plans_.swap(other_plans_);
   rearranged_.swap(other_rearranged_);
   auto kept = plans_.extract(layout_);
-  show_plan(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
+  dock(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
 }
 
 QVariantMap WindowShell::saved_layouts() const {

@@ -264,6 +264,21 @@ TEST_F(ScenarioJourney, AReportsCommandsAndItsSymptomGiveAScript) {
   EXPECT_EQ(QApplication::clipboard()->text().toStdString(), script());
 }
 
+TEST_F(ScenarioJourney, TheFindsAreOnScreenAgainAfterAVisitToAnotherRun) {
+  paste("sleep 2\nput a 1\nget a");
+  find_outcome("A failed write that takes effect");
+  const std::string finds = items("outcomes");
+  EXPECT_THAT(finds,
+              AllOf(HasSubstr("Back to the map"), ::testing::Not(HasSubstr("fault strikes"))));
+  choose(u"File"_s, u"Explore a cluster"_s);
+  wait_for_lines();
+  EXPECT_FALSE(view(u"outcomes"_s).isVisible());
+  choose(u"File"_s, u"Next open run"_s);
+  wait_for_lines();
+  EXPECT_TRUE(view(u"outcomes"_s).isVisible());
+  EXPECT_EQ(items("outcomes"), finds);
+}
+
 TEST_F(ScenarioJourney, TwoClientsHoldOneLockWithoutTheUserKnowingHow) {
   run_to("a new leader");
   request("lock", {{"ttl", "3"}});

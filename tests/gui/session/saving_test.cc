@@ -289,6 +289,21 @@ class SavedView : public ::testing::Test {
   HeadlessController on_;
 };
 
+TEST_F(SavedView, TheAnswerIsBackAfterAVisitToAnotherRun) {
+  fail_a_put();
+  click("why link 1");
+  const std::string view = view_of(on_);
+  const RunId mine = on_.current_run().id;
+  on_.type("cluster 1|put a 1");
+  EXPECT_FALSE(on_.explainer().is_open());
+  const RunId other = on_.current_run().id;
+  ASSERT_TRUE(on_.switch_run(mine));
+  EXPECT_EQ(view_of(on_), view);
+  ASSERT_TRUE(on_.switch_run(other));
+  ASSERT_TRUE(on_.close_run(other, Unsaved::Discard));
+  EXPECT_EQ(view_of(on_), view);
+}
+
 TEST_F(SavedView, TheHeadlineOfACommandAWaitOrABreakpointIsReopened) {
   on_.type("until leader != none|crash leader|run 5s");
   EXPECT_THAT(expect_same_when_reopened(), HasSubstr("\nview since "));

@@ -59,6 +59,32 @@ TEST_F(ScenarioPanelsTest, LocksWithTheDefaultTtlGetTwoHoldersAndWhyIsAboutBoth)
   EXPECT_THAT(on.explainer().model().answer.question.text, HasSubstr("both believe"));
 }
 
+TEST_F(ScenarioPanelsTest, AWideWindowOfALongRunBeginsAtANamedEvent) {
+  on.type("cluster 3|lock m|as c2: lock m");
+  apply("outcomes open");
+  apply("outcomes find two-holders");
+  EXPECT_THAT(
+      rows()[*panels().lines_model().tried].result,
+      ::testing::ContainsRegex("^It works from \"[^\"]*\" in \"lock m\" to the end.*Only some"));
+}
+
+TEST_F(ScenarioPanelsTest, ARunKeepsItsMapAndItsFindsWhileAnotherIsCurrent) {
+  on.type("cluster 3|lock m|as c2: lock m");
+  apply("outcomes open");
+  apply("outcomes find two-holders");
+  const RunId mine = on.current_run().id;
+  const std::string headline = panels().headline();
+  on.type("cluster 1|put a 1");
+  EXPECT_FALSE(panels().shows_map());
+  ASSERT_TRUE(on.switch_run(mine));
+  finish();
+  EXPECT_TRUE(panels().shows_map());
+  EXPECT_EQ(panels().map_model().previewed, 0U);
+  EXPECT_EQ(panels().headline(), headline);
+  apply("scenario discard");
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "lock m", HasSubstr("c2")));
+}
+
 TEST_F(ScenarioPanelsTest, TwoHoldersStayTheNewsAfterTheFirstHasNoticed) {
   on.type("cluster 3|lock m --ttl=2|as c2: lock m|pause lock1 for 5s|run 8s");
   finish();

@@ -42,11 +42,11 @@ void ConsolePanel::move_prompt(bool to_scenario) {
 }
 
 void ConsolePanel::place_prompt() {
-  constexpr double kRowHeight = 36;  // units: pixels at 100 %
+  constexpr double kPromptRowHeight = 36;  // units: pixels at 100 %
   const bool in_scenario =
       scenario_->isVisibleTo(parentWidget()) && scenario_->window() == window();
   if (in_scenario != is_in_scenario()) move_prompt(in_scenario);
-  const int row = whole(*theme_, kRowHeight);
+  const int row = whole(*theme_, kPromptRowHeight);
   scenario_->leave_room_below(in_scenario ? row : 0);
   if (!session_->is_busy()) {
     line_->setPlaceholderText(phrase(in_scenario ? session_->scenario_panels().prompt_hint()

@@ -61,7 +61,7 @@ class MentionReader {
                       }});
     }
     if (numbered(word, "/k") != 0) read_key(word);
-    if (const std::uint32_t no = numbered(word, "w")) read_watcher(word, 0, word);
+    if (numbered(word, "w") != 0) read_watcher(word, 0, word);
     if (numbered(word, "c") != 0 && words_[at + 1] == "s" &&
         (words_[at + 2].starts_with("watch") || words_[at + 3] == "watcher"))
       read_watcher("watcher of " + word, numbered(word, "c"), "");

@@ -279,6 +279,11 @@ class ExpressionParser {
     return literal({.value = Value(nanos->value()), .is_duration = true});
   }
 
+  bool is_value(NodeIndex node) const {
+    const auto* held = get_if<Literal>(&out_.nodes[node].what);
+    return held != nullptr && !held->is_word;
+  }
+
   Result<NodeIndex> name() {
     const Token token = token_;
     if (token.text == "true" || token.text == "false") {
@@ -290,11 +295,11 @@ class ExpressionParser {
     auto more = arguments();
     if (!more) return fail(more.error());
     // Without a member, as in value("hello"), the key is read on the leader.
-    const auto* first = more->empty() ? nullptr : get_if<Literal>(&out_.nodes[more->front()].what);
-    if (first != nullptr && !first->is_word && is_of_key(token.text)) {
+    const bool begins_with_value = !more->empty() && is_value(more->front());
+    if (begins_with_value && is_of_key(token.text)) {
       more->insert(more->begin(), add(StateTerm{.name = "leader", .arguments = {}}, token.offset));
     }
-    const bool lacks_member = more->empty() || (first != nullptr && !first->is_word);
+    const bool lacks_member = more->empty() || begins_with_value;
     if (lacks_member && is_of_history(token.text) && find_term(token.text)->result == kBoolean)
       return of_any_member(token, std::move(*more));
     return add(StateTerm{.name = token.text, .arguments = std::move(*more)}, token.offset);

@@ -7,6 +7,7 @@
 #include "script/console/fault_layers.h"
 #include "script/console/fault_table.h"
 #include "script/console/member_references.h"
+#include "script/console/show/world_terms.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "sim/invariants/quiescence_check.h"

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/console/shell/password_prompt.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/unicode_lookalikes.h"

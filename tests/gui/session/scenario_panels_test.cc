@@ -45,33 +45,29 @@ class ScenarioPanelsTest : public ::testing::Test {
     }
     FAIL() << "the map has no such band";
   }
+  // The search needs no map, which would take far longer.
+  void find_two_holders() {
+    on.type("cluster 3|lock m|as c2: lock m");
+    panels().apply("outcomes open");
+    apply("outcomes stop");
+    apply("outcomes find two-holders");
+  }
 
   HeadlessController on;
 };
 
 TEST_F(ScenarioPanelsTest, LocksWithTheDefaultTtlGetTwoHoldersAndWhyIsAboutBoth) {
-  on.type("cluster 3|lock m|as c2: lock m");
-  apply("outcomes open");
-  apply("outcomes find two-holders");
+  find_two_holders();
   ASSERT_THAT(rows()[1].result, HasSubstr("at the same time"));
-  EXPECT_THAT(rows()[*panels().lines_model().tried].result, HasSubstr("It works from"));
+  EXPECT_THAT(
+      rows()[*panels().lines_model().tried].result,
+      ::testing::ContainsRegex("^It works from \"[^\"]*\" in \"lock m\" to the end.*Only some"));
   apply("scenario why 2");
   EXPECT_THAT(on.explainer().model().answer.question.text, HasSubstr("both believe"));
 }
 
-TEST_F(ScenarioPanelsTest, AWideWindowOfALongRunBeginsAtANamedEvent) {
-  on.type("cluster 3|lock m|as c2: lock m");
-  apply("outcomes open");
-  apply("outcomes find two-holders");
-  EXPECT_THAT(
-      rows()[*panels().lines_model().tried].result,
-      ::testing::ContainsRegex("^It works from \"[^\"]*\" in \"lock m\" to the end.*Only some"));
-}
-
 TEST_F(ScenarioPanelsTest, ARunKeepsItsMapAndItsFindsWhileAnotherIsCurrent) {
-  on.type("cluster 3|lock m|as c2: lock m");
-  apply("outcomes open");
-  apply("outcomes find two-holders");
+  find_two_holders();
   const RunId mine = on.current_run().id;
   const std::string headline = panels().headline();
   on.type("cluster 1|put a 1");

@@ -1,7 +1,6 @@
 #include "analysis/outcomes/fault_window.h"
 
 #include <algorithm>
-#include <functional>
 #include <numeric>
 #include <utility>
 
@@ -63,8 +62,7 @@ struct WindowSide {
 
 // `works(n)` tries the moment that is n away from the find, of `count` on this side. Beyond the first `reach`, the
 // distance doubles until a trial fails, and the edge is then found by bisection.
-WindowSide widen(std::size_t count, std::size_t reach,
-                 const std::function<bool(std::size_t)>& works) {
+WindowSide widen(std::size_t count, std::size_t reach, const auto& works) {
   WindowSide out;
   std::size_t failed = count + 1;
   while (out.moments + 1 < failed) {

@@ -288,6 +288,10 @@ class TreePainter {
     const bool is_queried = has_lookup() && lookup_.source != TreeLookup::Source::Write;
     if (!is_queried) add_changed_nodes(add);
     if (links_.range) add(node_of(*links_.range));
+    if (const auto watcher_key = move_ ? std::nullopt : watcher_of_sentence(scene_)) {
+      const watch::Watcher& watcher = *scene_.running(scene_.member)->watches.find(*watcher_key);
+      add(node_of(interval_of(watcher.key, watcher.range_end)));
+    }
     // The narrowest matches come last in key order and say the most about the key.
     std::size_t count = 0;
     for (auto at = lookup_.looks.rbegin();

@@ -88,4 +88,12 @@ SelectionLinks link_selection(const Scene& scene) {
   return out;
 }
 
+std::optional<watch::WatcherKey> watcher_of_sentence(const Scene& scene) {
+  const narration::NamedItem* named = scene.evidence.find(narration::NamedItem::Kind::Watcher);
+  const server::VolatileState* shown = scene.running(scene.member);
+  if (named == nullptr || named->member != scene.member || shown == nullptr) return std::nullopt;
+  const auto watcher_key = parse_watcher_key(named->text);
+  return watcher_key && shown->watches.find(*watcher_key) != nullptr ? watcher_key : std::nullopt;
+}
+
 }  // namespace orrery::scene

@@ -29,4 +29,7 @@ struct SelectionLinks {
 
 SelectionLinks link_selection(const Scene& scene);
 
+// The watcher that the sentence above the picture is about, if the shown member has it.
+std::optional<watch::WatcherKey> watcher_of_sentence(const Scene& scene);
+
 }  // namespace orrery::scene

@@ -146,11 +146,9 @@ class WatcherLister {
   }
 
   void find_named() {
-    const narration::NamedItem* named = scene_.evidence.find(narration::NamedItem::Kind::Watcher);
-    if (named == nullptr || named->member != scene_.member) return;
-    const auto watcher_key = parse_watcher_key(named->text);
-    const watch::Watcher* watcher = watcher_key ? watches_.find(*watcher_key) : nullptr;
-    if (watcher == nullptr) return;
+    const auto watcher_key = watcher_of_sentence(scene_);
+    if (!watcher_key) return;
+    const watch::Watcher* watcher = watches_.find(*watcher_key);
     WatcherLine& line =
         relevant_lines_.try_emplace(*watcher_key, WatcherLine{*watcher_key, watcher, watcher})
             .first->second;

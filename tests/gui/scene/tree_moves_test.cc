@@ -6,6 +6,7 @@
 
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/debugger/folded_tree.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "tests/gui/scene/shown_run.h"
 
 namespace orrery::scene {
@@ -247,6 +248,22 @@ TEST_F(EightRanges, EveryNodeThatAMoveNamesIsUnfoldedBesideTheScenarioPanel) {
     }
   }
   EXPECT_GE(named, 8);
+}
+
+TEST_F(EightRanges, TheRangeOfTheWatcherThatTheSentenceIsAboutIsUnfolded) {
+  run_.run("run 1ms");
+  Scene scene = run_.scene({434, 180});
+  int ranges = 0;
+  for (const auto& [key, watcher] : scene.running(1)->watches.watchers()) {
+    scene.evidence.items = {
+        {.kind = narration::NamedItem::Kind::Watcher, .member = 1, .text = watch::to_text(key)}};
+    const Picture picture = picture_row("interval-tree").draw(run_, scene);
+    const std::string range = range_label(interval_of(watcher.key, watcher.range_end));
+    EXPECT_TRUE(names(picture, "Collapsed")) << range;
+    EXPECT_FALSE(shapes_of(picture, text("node {}", range)).empty()) << range;
+    ++ranges;
+  }
+  EXPECT_EQ(ranges, 8);
 }
 
 TEST_F(EightRanges, EachHasABarOrElseTheViewSaysHowManyDo) {

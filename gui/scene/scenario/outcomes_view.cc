@@ -2,6 +2,7 @@
 // of a search take the rows' place.
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <ranges>
 #include <set>
 
@@ -101,33 +102,60 @@ class MapGrid {
 
   struct EdgeName {
     std::size_t column;
-    std::size_t line;  // from the bottom; kMapEdgeLines if it has found no room
+    std::size_t line;  // from the bottom
     double left;
     double width;
   };
 
-  // From the right. A name that would reach the next edge goes above it, so that no tick crosses a name.
+  // Whether one of the two names touches the other, or is crossed by the other's tick.
+  bool clash(const EdgeName& one, const EdgeName& other) const {
+    if (one.line > other.line) return clash(other, one);
+    const double tick = x_[other.column];
+    if (one.line < other.line)
+      return tick > one.left - px(2) && tick < one.left + one.width + px(2);
+    const double own_tick = x_[one.column];
+    return std::max(own_tick, one.left + one.width) + px(4) > std::min(tick, other.left) &&
+           std::max(tick, other.left + other.width) + px(4) > std::min(own_tick, one.left);
+  }
+
+  // A name stands to the right of its tick, as low as it can. Failing that, it stands to the left, as high as it can,
+  // which leaves the lines below it to the earlier edges.
+  std::optional<EdgeName> place_name(std::size_t edge, std::size_t lines,
+                                     const std::vector<EdgeName>& placed) const {
+    const double width = canvas_.text_width(model_.moments[edge], Face::Dense) + 2;
+    const auto is_free = [&](const EdgeName& name) {
+      return std::ranges::none_of(placed,
+                                  [&](const EdgeName& other) { return clash(name, other); });
+    };
+    const double after = x_[edge] + px(4);
+    for (std::size_t line = 0; line < lines && after + width <= right(); ++line) {
+      if (const EdgeName name{edge, line, after, width}; is_free(name)) return name;
+    }
+    const double before = std::min(std::max(x_[edge] - px(4) - width, left_), right() - width);
+    for (std::size_t line = lines; line-- > 0;) {
+      if (const EdgeName name{edge, line, before, width}; is_free(name)) return name;
+    }
+    return std::nullopt;
+  }
+
+  // Leaves out the edges whose names find no room.
   std::vector<EdgeName> place_names() const {
-    std::vector<EdgeName> names;
-    std::array<double, kMapEdgeLines> free_until{};
-    free_until.fill(right() + px(6));
     // Beyond three lines, the names take only what the rows do not need.
     const double spare =
         area_.height() - px(5) - px(kMapLeastRow) * static_cast<double>(model_.rows.size());
     const auto lines = static_cast<std::size_t>(
         std::clamp(spare / px(kMapEdgeLine), 3.0, static_cast<double>(kMapEdgeLines)));
+    std::vector<EdgeName> names;
+    std::set<std::size_t> used;
     for (const std::size_t edge : edges_ | std::views::reverse) {
-      const double width = canvas_.text_width(model_.moments[edge], Face::Dense) + 2;
-      const double x = x_[edge];
-      const double left = std::min(x + px(4), right() - width);
-      std::size_t line = 0;
-      while (line < lines && left + width + px(4) > free_until[line]) ++line;
-      if (line == lines) line = kMapEdgeLines;
-      names.push_back({edge, line, left, width});
-      if (line == kMapEdgeLines) continue;
-      for (std::size_t below = 0; below <= line; ++below)
-        free_until[below] = std::min(free_until[below], below == line ? std::min(x, left) : x);
+      const auto name = place_name(edge, lines, names);
+      if (!name) continue;
+      names.push_back(*name);
+      used.insert(name->line);
     }
+    // The lines that stayed empty close up.
+    for (EdgeName& name : names)
+      name.line = static_cast<std::size_t>(std::distance(used.begin(), used.find(name.line)));
     return names;
   }
 
@@ -135,23 +163,23 @@ class MapGrid {
   double draw_edges() {
     const std::vector<EdgeName> names = place_names();
     std::size_t lines = 1;
-    for (const EdgeName& name : names) {
-      if (name.line < kMapEdgeLines) lines = std::max(lines, name.line + 1);
-    }
+    for (const EdgeName& name : names) lines = std::max(lines, name.line + 1);
     const double bottom = area_.top() + px(kMapEdgeLine) * static_cast<double>(lines) + px(5);
     if (bottom > area_.bottom()) return area_.height();
-    for (const EdgeName& name : names) {
-      const bool is_named = name.line < kMapEdgeLines;
-      const double top =
-          bottom - px(5) - (is_named ? px(kMapEdgeLine) * static_cast<double>(name.line + 1) : 0);
-      const double x = x_[name.column];
-      canvas_.picture().line({x, name.left > x ? top : top + px(kMapEdgeLine) * (is_named ? 1 : 0)},
-                             {x, bottom}, Color::Frame);
-      const Rect at = is_named ? Rect(name.left, top, name.width, px(kMapEdgeLine))
-                               : Rect(x - px(3), top, px(6), px(5));
-      if (is_named)
-        canvas_.picture().text(at, model_.moments[name.column], Color::Muted, Face::Dense);
-      canvas_.picture().item({.area = at, .name = model_.moments[name.column]});
+    for (const std::size_t edge : edges_ | std::views::reverse) {
+      const double x = x_[edge];
+      Rect at(x - px(3), bottom - px(5), px(6), px(5));
+      const auto name = std::ranges::find(names, edge, &EdgeName::column);
+      const bool is_named = name != names.end();
+      if (is_named) {
+        at = Rect(name->left, at.top() - px(kMapEdgeLine) * static_cast<double>(name->line + 1),
+                  name->width, px(kMapEdgeLine));
+      }
+      const bool is_above_tick = is_named && at.left() <= x && x <= at.right();
+      canvas_.picture().line({x, is_above_tick ? at.bottom() : at.top()}, {x, bottom},
+                             Color::Frame);
+      if (is_named) canvas_.picture().text(at, model_.moments[edge], Color::Muted, Face::Dense);
+      canvas_.picture().item({.area = at, .name = model_.moments[edge]});
     }
     return bottom - area_.top();
   }

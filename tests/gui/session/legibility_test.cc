@@ -249,6 +249,30 @@ TEST_P(LegibleShare, OfRandomRunsAfterEveryCommand) {
 
 INSTANTIATE_TEST_SUITE_P(Sweep, LegibleShare, ::testing::Range(std::size_t{0}, kSweepShares));
 
+TEST(Legibility, NoTickOfTheMapCrossesTheNameOfAnEdge) {
+  for (const std::size_t bands : {2U, 4U, 6U, 9U, 120U}) {
+    scene::OutcomesModel model{.subject = "put k v", .during = "put k v"};
+    model.rows.push_back({.title = "n1 crashes", .faults = {}});
+    for (std::size_t i = 0; i < bands; ++i) {
+      model.moments.push_back(text("n3 gets acknowledgment {}", i));
+      outcomes::Band& band = model.rows[0].bands.emplace_back();
+      band.first = band.last = i;
+      band.outcome.verdict = outcomes::CellVerdict::NotPossible;
+    }
+    for (const double width : {360.0, 730.0}) {
+      SCOPED_TRACE(text("{} bands in {} pixels", bands, std::lround(width)));
+      HeadlessController on;
+      scene::Scene input = panel_scene(on, std::string(kOutcomesPanel), {width, 500});
+      input.metrics.measurer = &scene::svg_measurer();
+      const scene::Picture picture = scene::draw_outcomes(model, input);
+      EXPECT_EQ(scene::LegibilityCheck(picture, scene::svg_measurer()).all(), scene::Flaws());
+      const auto named = static_cast<std::size_t>(std::ranges::count_if(
+          picture.shapes, [](const scene::Shape& one) { return one.text.starts_with("n3 gets"); }));
+      EXPECT_GE(named, std::min<std::size_t>(bands - 1, width > 700 ? 5 : 1));
+    }
+  }
+}
+
 TEST(Legibility, EachFlawThatIsPlantedInARealPictureIsFound) {
   using scene::Color;
   using scene::Picture;

@@ -128,7 +128,7 @@ def output_of(*command: object) -> str:
 
 
 def read_outlines(build: Path) -> dict[str, Outline]:
-    listed = [line.split() for line in (build / "probed/files.txt").read_text().splitlines()]
+    listed = [line.split(maxsplit=1) for line in (build / "probed/files.txt").read_text().splitlines()]
     outlines = {path: Outline((ROOT / path).read_text().splitlines()) for kind, path in listed if kind == "probed"}
     for line in output_of(build / "bin/line_driver", "outline", ROOT, *outlines).splitlines():
         kind, path, *words = line.split()

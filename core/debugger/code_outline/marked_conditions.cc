@@ -47,7 +47,9 @@ std::string calls_with_values(std::string_view function, std::string_view commen
   std::string out;
   for (const std::string& name : backquoted_in(comment)) {
     out.append("::orrery::probes::").append(function).append("(").append(as_string_literal(name));
-    out.append(", ").append(name).append("), ");
+    const bool has_call = name.find('(') != std::string::npos;
+    out.append(", ").append(has_call ? "::orrery::probes::Unrecorded().gives(" + name + ")" : name);
+    out.append("), ");
   }
   return out;
 }

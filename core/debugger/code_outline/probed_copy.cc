@@ -15,6 +15,11 @@ std::string head_of_copy(std::string_view original, const Outline& outline,
                          const std::vector<Insertion>& marks) {
   std::string out = outline.probes.empty() ? "" : "#include \"base/probes/probe.h\"\n";
   if (!marks.empty()) out += "#include \"base/probes/condition_probe.h\"\n";
+  for (const Insertion& mark : marks) {
+    if (mark.code.find("Unrecorded()") == std::string::npos) continue;
+    out += "#include \"base/probes/unrecorded.h\"\n";
+    break;
+  }
   out += "#line 1 \"";
   for (const char c : original) out.append(c == '"' || c == '\\' ? "\\" : "").push_back(c);
   return out + "\"\n";

@@ -164,6 +164,24 @@ TEST(LineDebugger, RecordingChangesNoState) {
   EXPECT_EQ(world.digest(), console.interpreter.world().digest());
 }
 
+TEST(LineDebugger, AValueThatOnlyACommentNamesIsNotRecordedAsACall) {
+  TestConsole console = elected();
+  const sim::Timeline& timeline = console.interpreter.timeline();
+  std::vector<std::string> called;
+  for (std::size_t at = 1; at <= timeline.position(); ++at) {
+    const debugger::StepTrace trace =
+        debugger::trace_step(console.interpreter.world_at(at - 1), timeline.action_before(at),
+                             debugger::kLinesAndValues);
+    for (const probes::RecordedCall& call : trace.recording.calls) {
+      if (call.caller != probes::kNoCall &&
+          std::string_view(trace.recording.calls[call.caller].name).ends_with("on_vote_request"))
+        called.emplace_back(call.name);
+    }
+  }
+  EXPECT_THAT(called, Contains(HasSubstr("is_up_to_date")));
+  EXPECT_THAT(called, ::testing::Not(Contains(::testing::EndsWith("term"))));
+}
+
 TEST(LineDebugger, AStepAboveTheLimitSaysWhatItLeftOut) {
   TestConsole console = elected();
   console.run("put a 1\ncrash n2\nrestart n2");

@@ -643,10 +643,12 @@ class TreePainter {
 
   Item node_item(std::size_t node) {
     std::vector<std::string> names;
-    std::optional<watch::WatcherKey> first;
+    // The item refers to one of the range's watchers, and is marked if the sentence is about that one.
+    std::optional<watch::WatcherKey> referred;
+    const std::optional<watch::WatcherKey> of_sentence = watcher_of_sentence(scene_);
     const watch::WatcherKeySet& watchers = nodes_[node].entry->value;
     watchers.visit([&](watch::WatcherKey watcher_key) {
-      if (!first) first = watcher_key;
+      if (!referred || watcher_key == of_sentence) referred = watcher_key;
       if (names.size() < kNamedWatchers) names.push_back(owners_.find(watcher_key).name);
     });
     if (watchers.size() > kNamedWatchers)
@@ -662,7 +664,7 @@ class TreePainter {
             .ref = {.kind = Ref::Kind::Watcher,
                     .member = scene_.member,
                     .number = kWholeRange,
-                    .text = watch::to_text(*first)}};
+                    .text = watch::to_text(*referred)}};
   }
 
   // A range that only gained or lost a watcher, or was turned by a rotation, has an outline and no tint.

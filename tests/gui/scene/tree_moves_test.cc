@@ -251,9 +251,10 @@ TEST_F(EightRanges, EveryNodeThatAMoveNamesIsUnfoldedBesideTheScenarioPanel) {
 }
 
 TEST_F(EightRanges, TheRangeOfTheWatcherThatTheSentenceIsAboutIsUnfolded) {
+  run_.run("watch /users/ --prefix");
   run_.run("run 1ms");
   Scene scene = run_.scene({434, 180});
-  int ranges = 0;
+  int watchers = 0;
   for (const auto& [key, watcher] : scene.running(1)->watches.watchers()) {
     scene.evidence.items = {
         {.kind = narration::NamedItem::Kind::Watcher, .member = 1, .text = watch::to_text(key)}};
@@ -261,9 +262,13 @@ TEST_F(EightRanges, TheRangeOfTheWatcherThatTheSentenceIsAboutIsUnfolded) {
     const std::string range = range_label(interval_of(watcher.key, watcher.range_end));
     EXPECT_TRUE(names(picture, "Collapsed")) << range;
     EXPECT_FALSE(shapes_of(picture, text("node {}", range)).empty()) << range;
-    ++ranges;
+    const auto refers_to_it = [&](const Item& item) {
+      return item.ref.text == scene.evidence.items[0].text;
+    };
+    EXPECT_TRUE(std::ranges::any_of(picture.items, refers_to_it)) << range;
+    ++watchers;
   }
-  EXPECT_EQ(ranges, 8);
+  EXPECT_EQ(watchers, 9);
 }
 
 TEST_F(EightRanges, EachHasABarOrElseTheViewSaysHowManyDo) {

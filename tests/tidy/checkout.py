@@ -44,8 +44,11 @@ def base_commit(hours: int) -> str:
 
 
 def changed_since(commit: str) -> list[str] | None:
-    """Returns the files whose content differs from the commit, or None if this clone lacks the commit. A move is no change."""
-    changed = git("diff", "--name-only", "--find-renames=100%", "--diff-filter=dr", commit, "--")
-    if changed is None:
+    """Returns the C++ and its settings whose content differs from the commit, or None if this clone lacks the commit.
+
+    A move is no change, and neither are the includes and comments that follow it.
+    """
+    patch = git("diff", "--unified=0", "--find-renames", "-l0", "-I", '^#include "', "-I", "^//", commit, "--", "*.cc", "*.h", "*.clang-tidy")
+    if patch is None:
         return None
-    return changed + new_files()
+    return [line.removeprefix("+++ b/") for line in patch if line.startswith("+++ b/")] + new_files()

@@ -9,12 +9,13 @@ set(folders
   debugger/code_outline debugger/plain_code debugger/flow debugger
   debugger/script/rule_catalog debugger/script/language debugger/script/etcdctl debugger/script/console
   debugger/script/scenario
-  tools/analysis/raft_script tools/analysis/diagnose tools/analysis/robustness tools/analysis/exporter
-  tools/analysis/outcomes tools/analysis/fuzz
+  tools/own_raft/raft_script tools/real_etcd/diagnose tools/real_etcd/robustness debugger/exporter
+  tools/search/outcomes tools/search/fuzz
   tools/api
-  tools/platform tools/net tools/net/etcd
-  tools/host/node_runner tools/host/importer tools/host/anonymize tools/host/bug_catalog tools/host/mirror
-  tools/host/confirm
+  tools/platform tools/serve tools/serve/etcd
+  tools/own_raft/node_runner tools/real_etcd/importer tools/real_etcd/anonymize tools/course/bug_catalog
+  tools/real_etcd/mirror tools/real_etcd/confirm
+  debugger/session
   tools/course tools/course/function_grader tools/course/raft_grader tools/course/gradebook tools/course/authoring
   tools/cli)
 if(ORRERY_PAGE)
@@ -35,7 +36,7 @@ orrery_merge(model client external_node sim linearizability INTO invariants)
 orrery_merge(narration trace why result question INTO explain)
 orrery_merge(flow debugger rule_catalog plain_code code_outline language etcdctl INTO console)
 orrery_merge(scenario outcomes INTO fuzz)
-orrery_merge(diagnose robustness exporter node_runner importer bug_catalog course raft_grader INTO function_grader)
+orrery_merge(diagnose robustness exporter node_runner importer bug_catalog file_session course raft_grader INTO function_grader)
 orrery_merge(net_json INTO net_server)
 orrery_merge(net_live net_client etcd mirror INTO confirm)
 orrery_merge(terminal anonymize gradebook authoring cli_confirm cli_own_raft INTO cli)

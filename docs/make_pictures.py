@@ -93,7 +93,7 @@ def render_maps(gui: str) -> None:
 
 def render_go_raft(gui: str, folder: Path) -> None:
     """Plants a deadlock in the bridge's fixture, which only elects leaders, and renders what the fuzzer finds."""
-    lab = shutil.copytree(DOCS.parent / "core/tools/host/go_raft/testdata/lab", folder / "6.5840")
+    lab = shutil.copytree(DOCS.parent / "core/tools/own_raft/go_raft/testdata/lab", folder / "6.5840")
     (lab / "src/raft1/faults.go").unlink()
     source = lab / "src/raft1/raft.go"
     lines = [line.split("// @")[0].rstrip() for line in source.read_text().splitlines()]

@@ -31,7 +31,7 @@ endif()
 set(folders
   debugger/explain/narration debugger/explain/trace debugger/explain/question debugger/explain
   debugger/script/etcdctl debugger/script/language debugger/script/console debugger
-  tools/analysis/fuzz tools/analysis/outcomes tools/api tools/platform tools/net tools/net/etcd tools/host/node_runner
+  tools/search/fuzz tools/search/outcomes tools/api tools/platform tools/serve tools/serve/etcd tools/own_raft/node_runner
   tools/course tools/course/function_grader tools/cli tools/cli/confirm
   golden stock fuzz tidy bench gui/scene gui/session gui/figure gui classroom end_to_end sweeps)
 foreach(folder IN LISTS folders)

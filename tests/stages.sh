@@ -37,9 +37,9 @@ row slurm full - "the Slurm recipe for fuzzing runs on a private one-node cluste
 row truth nightly - "answers of Why? about random runs have no sentence that the recorded states contradict" \
   sample --runs "$root/tests/debugger/explain/truth/check.py" "$orrery"
 row search nightly - "finds of the search have their symptom and lack it in a control" \
-  sample --count "$root/tests/tools/analysis/outcomes/search_check.py" "$orrery" controls
+  sample --count "$root/tests/tools/search/outcomes/search_check.py" "$orrery" controls
 row hidden full - "the search shows the mechanism of a hidden fault in 80 of 100 scenarios" \
-  "$root/tests/tools/analysis/outcomes/search_check.py" "$orrery" hidden
+  "$root/tests/tools/search/outcomes/search_check.py" "$orrery" hidden
 row lines full - "the calls, lines and values that the debugger records are those that gcov and gdb find without probes" test_lines
 row digests nightly - "that build replays the release build's runs of all labs and museum scripts, digest for digest" same_digests
 row windows full - "so does a Windows build of the simulator, under Wine" test_windows

@@ -11,11 +11,8 @@ install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *
 # The museum came with labs above. This copy keeps the path of releases up to 0.3.1 working.
 install(DIRECTORY labs/museum DESTINATION ${share}/tests/golden)
 # `--go-raft` builds the bridge with the user's Go.
-# Earlier releases installed it in core/host and core/tools, where users' files may still look for it.
-foreach(layer tools/host host tools)
-  install(DIRECTORY core/tools/host/go_raft DESTINATION ${share}/core/${layer} OPTIONAL
-    PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)
-endforeach()
+install(DIRECTORY core/tools/own_raft/go_raft DESTINATION ${share}/core/tools/own_raft OPTIONAL
+  PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)
 get_property(folders DIRECTORY core PROPERTY SUBDIRECTORIES)
 foreach(folder IN LISTS folders)
   file(RELATIVE_PATH name ${PROJECT_SOURCE_DIR}/core ${folder})
@@ -23,7 +20,7 @@ foreach(folder IN LISTS folders)
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)
     if(type STREQUAL STATIC_LIBRARY AND NOT name
-        MATCHES "^tools/(net|net/etcd|host/mirror|host/confirm|course/(raft_grader|gradebook|authoring)|cli)$")
+        MATCHES "^tools/(serve|serve/etcd|real_etcd/mirror|real_etcd/confirm|course/(raft_grader|gradebook|authoring)|cli)$")
       install(TARGETS ${target} ARCHIVE DESTINATION lib/orrery/core/${name} OPTIONAL)
     endif()
   endforeach()

@@ -15,7 +15,7 @@ using server::Address;
 
 namespace {
 
-// Lower numbers are the console's clients. External clients start here (net/server/open_client_calls.h).
+// Lower numbers are the console's clients. External clients start here (serve/server/open_client_calls.h).
 constexpr std::uint32_t kFirstCaller = 101;
 
 // Clients are assigned to the members in round-robin order.

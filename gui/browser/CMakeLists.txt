@@ -2,20 +2,21 @@ enable_language(C)
 
 # The core as a module for browsers: docs/reference/formats/web-requests.md says what it can be asked.
 set(lab ${PROJECT_SOURCE_DIR}/core/tools/course)
-file(GLOB catalog CONFIGURE_DEPENDS ${lab}/../host/bug_catalog/*.cc)
+set(session ${PROJECT_SOURCE_DIR}/core/debugger/session)
+file(GLOB catalog CONFIGURE_DEPENDS ${lab}/bug_catalog/*.cc)
 orrery_library(page_lab SOURCES
-  ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/script_output_format.cc ${lab}/script_player.cc
-  ${lab}/lab_record.cc ${lab}/lab_record_format.cc ${lab}/file_session.cc ${lab}/program_gate.cc ${lab}/script_files.cc
+  ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/script_output_format.cc ${session}/script_player.cc
+  ${lab}/lab_record.cc ${lab}/lab_record_format.cc ${session}/file_session.cc ${session}/program_gate.cc ${session}/script_files.cc
   ${lab}/faulty_line.cc ${lab}/lab_completion.cc ${lab}/task_starts.cc ${lab}/lab_editions.cc ${lab}/lab_parts.cc ${lab}/scoring/answer_form.cc
-  ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${lab}/student_variant.cc ${lab}/tracks.cc ${lab}/open_goal.cc
+  ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${session}/student_variant.cc ${lab}/tracks.cc ${lab}/open_goal.cc
   ${lab}/faq.cc ${catalog}
-  ${lab}/../host/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc
-  ${lab}/scoring/goal_facts.cc ${lab}/source_text.cc ${lab}/dead_end.cc ${lab}/fair_play.cc ${lab}/lab_heading.cc
+  ${lab}/../real_etcd/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc
+  ${lab}/scoring/goal_facts.cc ${session}/source_text.cc ${lab}/dead_end.cc ${lab}/fair_play.cc ${lab}/lab_heading.cc
   ${lab}/withheld_points.cc
   USES outcomes console fuzz)
 
 # The grader of the Raft labs. core/page_coprocess.cc gives it processes.
-file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../host/node_runner/*.cc)
+file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../own_raft/node_runner/*.cc)
 orrery_library(page_grader SOURCES ${grader} ${lab}/failure_replay.cc core/page_coprocess.cc USES console fuzz narration)
 
 # Debian's libc++abi for WebAssembly has no exceptions; LLVM's own sources have them.

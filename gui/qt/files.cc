@@ -13,10 +13,9 @@
 #include <QMimeData>
 #include <QPainter>
 
-#include "analysis/exporter/formats.h"
 #include "base/text.h"
-#include "course/shared_page.h"
-#include "course/web_app_file.h"
+#include "course/bug_catalog/story_files.h"
+#include "exporter/formats.h"
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/open_dialog.h"
@@ -32,9 +31,10 @@
 #include "gui/scene/timeline/imported_members.h"
 #include "gui/session/explainer.h"
 #include "gui/session/figure/story.h"
-#include "host/bug_catalog/story_files.h"
 #include "platform/user_directories.h"
 #include "script/console/runs/run_file.h"
+#include "session/shared_page.h"
+#include "session/web_app_file.h"
 
 namespace orrery::gui {
 

@@ -11,7 +11,7 @@
 #include <QMainWindow>
 #include <QStackedWidget>
 
-#include "analysis/exporter/formats.h"
+#include "exporter/formats.h"
 #include "gui/qt/command.h"
 #include "gui/qt/controls/notice_bar.h"
 #include "gui/qt/lab_guide/guide.h"

@@ -3,11 +3,11 @@
 #include <chrono>
 #include <thread>
 
-#include "course/file_session.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "platform/files.h"
+#include "session/file_session.h"
 
 namespace orrery::gui {
 

@@ -23,7 +23,6 @@
 #include <utility>
 #include <vector>
 
-#include "course/file_session.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/scene.h"
@@ -36,6 +35,7 @@
 #include "gui/session/run_list.h"
 #include "gui/session/selection.h"
 #include "gui/session/step_plan.h"
+#include "session/file_session.h"
 
 namespace orrery::scene {
 struct SourceLink;

@@ -1,12 +1,12 @@
 #include "gui/session/line_wording.h"
 
-#include "analysis/outcomes/fault_kinds.h"
-#include "analysis/outcomes/moment_words.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "script/console/password_hashing.h"
 #include "script/console/syntax/parser.h"
+#include "search/outcomes/fault_kinds.h"
+#include "search/outcomes/moment_words.h"
 
 namespace orrery::gui {
 namespace {

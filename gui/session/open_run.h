@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "course/file_session.h"
 #include "gui/session/lesson.h"
 #include "script/console/runs/incremental_save.h"
 #include "script/console/runs/saved_run.h"
+#include "session/file_session.h"
 
 namespace orrery::gui {
 

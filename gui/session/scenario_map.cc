@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "analysis/outcomes/goal.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -14,6 +13,7 @@
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "script/language/text/duration.h"
+#include "search/outcomes/goal.h"
 
 namespace orrery::gui {
 namespace {

@@ -15,8 +15,8 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/outcomes/outcomes_command.h"
 #include "gui/session/scenario_lines.h"
+#include "search/outcomes/outcomes_command.h"
 
 namespace orrery::gui {
 

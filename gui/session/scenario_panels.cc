@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "analysis/outcomes/goal.h"
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
 #include "gui/session/controller.h"
 #include "script/scenario/pasted_lines.h"
+#include "search/outcomes/goal.h"
 
 namespace orrery::gui {
 namespace {

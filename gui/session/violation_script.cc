@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "analysis/fuzz/recorded_scenario.h"
-#include "analysis/fuzz/script_writer.h"
-#include "analysis/fuzz/shrink.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/script.h"
+#include "search/fuzz/recorded_scenario.h"
+#include "search/fuzz/script_writer.h"
+#include "search/fuzz/shrink.h"
 
 namespace orrery::gui {
 namespace {

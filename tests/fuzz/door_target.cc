@@ -1,11 +1,11 @@
 // Fuzzes the API server with what a connection can deliver, in any order: methods, payloads, tokens, streams and
 // disconnects.
 #include "base/assert.h"
-#include "net/server/live_world.h"
-#include "net/server/lock_election_services.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "proto/rpc/rpc.h"
+#include "serve/server/live_world.h"
+#include "serve/server/lock_election_services.h"
 #include "tests/fuzz/targets.h"
 
 namespace orrery::parser_fuzz {

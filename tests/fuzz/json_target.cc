@@ -8,8 +8,8 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "net/transport/json_connection.h"
-#include "net/transport/schema.h"
+#include "serve/transport/json_connection.h"
+#include "serve/transport/schema.h"
 #include "tests/fuzz/targets.h"
 
 namespace orrery::parser_fuzz {

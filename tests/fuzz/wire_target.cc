@@ -4,9 +4,9 @@
 #include <chrono>
 
 #include "base/assert.h"
-#include "net/transport/grpc_connection.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
+#include "serve/transport/grpc_connection.h"
 #include "tests/fuzz/targets.h"
 
 namespace orrery::parser_fuzz {

@@ -7,10 +7,10 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "course/script_player.h"
-#include "host/bug_catalog/museum_page.h"
+#include "course/bug_catalog/museum_page.h"
 #include "platform/files.h"
 #include "script/console/violation_log.h"
+#include "session/script_player.h"
 #include "source_dir.h"
 #include "tests/saved_failure.h"
 

@@ -11,7 +11,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "net/etcd/options/flag_table.h"
+#include "serve/etcd/options/flag_table.h"
 #include "tests/stock/stock.h"
 
 namespace orrery::upstream {

@@ -12,7 +12,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/syntax/parser.h"
 #include "tests/stock/stock.h"
-#include "tests/tools/net/reserved_port.h"
+#include "tests/tools/serve/reserved_port.h"
 
 namespace orrery::upstream {
 namespace {

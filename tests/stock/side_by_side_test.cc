@@ -19,8 +19,8 @@
 #include "base/text.h"
 #include "source_dir.h"
 #include "tests/stock/stock.h"
-#include "tests/tools/net/programs.h"
-#include "tests/tools/net/reserved_port.h"
+#include "tests/tools/serve/programs.h"
+#include "tests/tools/serve/reserved_port.h"
 
 namespace orrery::upstream {
 namespace {

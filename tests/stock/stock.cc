@@ -21,7 +21,7 @@
 #include "base/text.h"
 #include "datadir/disk_archive.h"
 #include "source_dir.h"
-#include "tests/tools/net/reserved_port.h"
+#include "tests/tools/serve/reserved_port.h"
 
 namespace orrery::upstream {
 namespace {

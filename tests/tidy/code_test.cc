@@ -16,9 +16,9 @@ namespace {
 
 // May know threads, clocks and files: nothing of it is reached by a World.
 bool outside_the_world(const File& file) {
-  return file.in("core/tools/platform") || file.in("core/tools/net") ||
-         file.in("core/tools/host/node_runner") || file.in("core/tools/host/mirror") ||
-         file.in("core/tools/host/confirm") || file.in("core/tools/cli") ||
+  return file.in("core/tools/platform") || file.in("core/tools/serve") ||
+         file.in("core/tools/own_raft/node_runner") || file.in("core/tools/real_etcd/mirror") ||
+         file.in("core/tools/real_etcd/confirm") || file.in("core/tools/cli") ||
          file.in("core/tools/api") || file.in("core/tools/course/function_grader/bridge");
 }
 
@@ -109,7 +109,7 @@ bool is_exempt(const File& file, const Ban& ban) {
   }
   if (is_recorder_slot(file)) return word == "thread_local";
   // Copies of a session share one temporary folder.
-  return file.path == "core/tools/course/script_files.h" && word == "std::shared_ptr";
+  return file.path == "core/debugger/session/script_files.h" && word == "std::shared_ptr";
 }
 
 TEST(SourceRules, SimulationCodeUsesNoBannedSourceOfNondeterminism) {
@@ -273,13 +273,15 @@ TEST(SourceRules, ThereIsNoIncludeCycleBetweenFolders) {
 
 // The page for browsers names the sources that it needs, and is built more seldom than they move.
 TEST(SourceRules, TheWebAppsSourceListNamesExistingFiles) {
-  static const std::regex named(R"(\$\{lab\}/([a-z_/.]+\.cc))");
+  static const std::regex named(R"(\$\{(lab|session)\}/([a-z_/.]+\.cc))");
   const File* build = find_file("gui/browser/CMakeLists.txt");
   ASSERT_NE(build, nullptr);
   std::size_t count = 0;
   for (const std::string& line : build->lines) {
     for (std::sregex_iterator one(line.begin(), line.end(), named), end; one != end; ++one) {
-      EXPECT_TRUE(exists("core/tools/course/" + (*one)[1].str())) << (*one)[1];
+      const std::string folder =
+          (*one)[1] == "lab" ? "core/tools/course/" : "core/debugger/session/";
+      EXPECT_TRUE(exists(folder + (*one)[2].str())) << (*one)[0];
       ++count;
     }
   }
@@ -290,7 +292,7 @@ TEST(SourceRules, OnlyCoreNetIncludesLibprotobuf) {
   static const std::regex theirs(R"(^#include .*(\.pb\.h|google/protobuf))");
   for (const File& file : files()) {
     const bool is_ours = file.in("core") || file.in("gui");
-    if (!file.is_code() || !is_ours || file.in("core/tools/net")) continue;
+    if (!file.is_code() || !is_ours || file.in("core/tools/serve")) continue;
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
       EXPECT_FALSE(std::regex_search(file.lines[i], theirs))
           << place(file, i) << ": use proto's own values";

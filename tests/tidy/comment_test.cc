@@ -163,7 +163,7 @@ constexpr auto kSections = std::to_array<Section>({
     {"### Data directories and startup",
      "force_new_cluster|without_wal|proto/codec|bcrypt|zombie_members|peer_identity|etcd/etcd\\.h"},
     {"### Authentication, TLS and discovery",
-     "auth_token|^core/tools/net/tls/|^core/tools/net/\\S*discovery"},
+     "auth_token|^core/tools/serve/tls/|^core/tools/serve/\\S*discovery"},
     {"## Limits of the simulator\n\n"
      "These matter when you compare a script's run with the same faults on real etcd.",
      "^core/cluster/disk/|^core/sim/(action|event_queue|waiting)|"
@@ -171,7 +171,7 @@ constexpr auto kSections = std::to_array<Section>({
      "server/(locks|client_port|bootstrap|restart|start_checks|http2)\\.|"
      "shutdown\\.cc: etcd can take|snapshot_receive|v2watch|commands/reconcile|[Ww]ithout --exact"},
     {"## Logs, metrics and health checks",
-     "^core/tools/net/api/"
+     "^core/tools/serve/api/"
      "\\w*(metrics|counters|debug_vars)|peer_transport|peer_warnings|health_probes|"
      "server_log|base/text|etcd/etcd\\.cc"},
     {"## Internal structure\n\nThese matter when you read Orrery's source or files beside etcd's.",
@@ -224,7 +224,7 @@ TEST(Comments, DifferencesPageMatchesTheCommentsInTheCode) {
     for (const std::string& line : page->lines) found += line + "\n";
   }
   // The next section is written by hand. Other tests generate the rest: tests/cluster/server/rules_test.cc and
-  // tests/tools/net/etcd/flags_page_test.cc.
+  // tests/tools/serve/etcd/flags_page_test.cc.
   const std::size_t tables =
       std::min(found.find("\n## Where Orrery is safer than etcd\n"), found.size());
   const std::string expected = differences_page();

@@ -71,7 +71,7 @@ std::string map_page_of(const std::string& folder) {
   top.resize(std::min(top.find('/'), top.size()));
   if (top == "base") top = "cluster";
   if (top == "api") top = "script";
-  if (top == "platform") top = "net";
+  if (top == "platform") top = "serve";
   return "docs/contributing/map/" + top + ".md";
 }
 

@@ -122,7 +122,7 @@ TEST(LinkGraph, AnAddedLinkFromRaftToTheSimulatorViolatesBothRules) {
 }
 
 TEST(LinkGraph, ACycleWithinOneFolderIsFound) {
-  std::istringstream in("a core/tools/net b\nb core/tools/net a\nc core/tools/net a\n");
+  std::istringstream in("a core/tools/serve b\nb core/tools/serve a\nc core/tools/serve a\n");
   const LinkGraph graph = read_link_graph(in);
 
   EXPECT_THAT(libraries_on_cycles(graph), ElementsAre("a", "b"));

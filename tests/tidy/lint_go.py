@@ -6,7 +6,7 @@ import subprocess
 from checkout import ROOT
 from lint_scripts import run
 
-BRIDGE = "core/tools/host/go_raft"
+BRIDGE = "core/tools/own_raft/go_raft"
 
 
 def lint_go(names: list[str]) -> bool:

@@ -19,10 +19,10 @@ constexpr auto kTextParsers = std::to_array<std::string_view>({
     // What etcd, etcdctl and gRPC print.
     "core/base/uncoded_errors.h",
     "core/tools/cli/mirror/compare_with_etcd.cc",
-    "core/tools/host/confirm/member_log.cc",
-    "core/tools/host/confirm/real_client.cc",
-    "core/tools/host/mirror/real_cluster_client.cc",
-    "core/tools/net/etcd/startup_log_messages.cc",
+    "core/tools/real_etcd/confirm/member_log.cc",
+    "core/tools/real_etcd/confirm/real_client.cc",
+    "core/tools/real_etcd/mirror/real_cluster_client.cc",
+    "core/tools/serve/etcd/startup_log_messages.cc",
     "core/debugger/script/console/shell/pasted_output.cc",
     "core/debugger/script/console/shell/shell.cc",
     // What compilers and students' programs print.

@@ -57,7 +57,7 @@ class AffectedReleases {
   std::size_t size_ = 0;
 };
 
-// What an operator sees. host/bug_catalog/symptoms.cc describes each.
+// What an operator sees. course/bug_catalog/symptoms.cc describes each.
 enum class Symptom : std::uint8_t {
   Differ,
   Lost,

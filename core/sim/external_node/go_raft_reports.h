@@ -1,5 +1,5 @@
 // Reads what the bridge of a Go Raft reports in `show` effects besides Raft's state
-// (core/tools/host/go_raft/README.md).
+// (core/tools/own_raft/go_raft/README.md).
 #pragma once
 
 #include <map>

@@ -1,7 +1,7 @@
 // Places the linearization points that the debugger's Clients view draws. This is no checker and does not search: the
 // revisions in the responses fix the order, in which a write precedes the reads of its revision, which precede the next
 // write. Each call gets the earliest point that is not before its invocation or the previous call's point, and none if
-// it had returned by then. Verdicts on histories come from sim/linearizability and analysis/robustness.
+// it had returned by then. Verdicts on histories come from sim/linearizability and real_etcd/robustness.
 //   from: Herlihy and Wing, Linearizability (1990); etcd tests/robustness/validate
 #pragma once
 

@@ -4,7 +4,7 @@
 // that it has visited. For a failing history it finds the shortest non-linearizable prefix, and the responses that
 // would have been valid at its end.
 //   note: this checker knows only values, so it also checks students' programs and other databases. etcd's robustness
-//            reports have revisions that span all keys, and need the search in analysis/robustness/linearization.h.
+//            reports have revisions that span all keys, and need the search in real_etcd/robustness/linearization.h.
 //   from: Wing and Gong (1993); Lowe, Testing for linearizability (2017); Horn and Kroening (2015): by key; Porcupine
 #pragma once
 

@@ -1,6 +1,6 @@
 // Defines the reference model of etcd's KV API as a pure function from (state, request) to (state, response). The
 // real MVCC store, backend and server must behave like it when seen from outside, and so must the etcd in a robustness
-// test report (analysis/robustness). It shares no code with the store, which has bug switches. The state is a map of
+// test report (real_etcd/robustness). It shares no code with the store, which has bug switches. The state is a map of
 // the current keys plus one map per past revision, which is cheap because copies share structure.
 //   invariant: history holds every revision from the compaction revision to the current one.
 //   from: etcd's documentation of the KV API; api/etcdserverpb/rpc.proto (the comments there)

@@ -10,13 +10,13 @@
 #include "cli/cluster_monitor_poll.h"
 #include "cli/cluster_monitor_premises.h"
 #include "cli/print.h"
-#include "net/api/rpc_events.h"
-#include "net/client/grpc_client.h"
-#include "net/transport/acceptor.h"
-#include "net/transport/http_server.h"
 #include "platform/files.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
+#include "serve/api/rpc_events.h"
+#include "serve/client/grpc_client.h"
+#include "serve/transport/acceptor.h"
+#include "serve/transport/http_server.h"
 
 namespace orrery::cli {
 

@@ -7,8 +7,8 @@
 #include "base/text.h"
 #include "cli/cluster_monitor_premises.h"
 #include "cli/print.h"
-#include "net/api/metrics_text.h"
 #include "script/etcdctl/text_table.h"
+#include "serve/api/metrics_text.h"
 
 namespace orrery::cli {
 

@@ -9,9 +9,9 @@
 #include "course/crash_sweep.h"
 #include "course/lab_catalog.h"
 #include "course/quiet_command.h"
-#include "course/script_player.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
+#include "session/script_player.h"
 
 namespace orrery::cli {
 namespace {

@@ -9,11 +9,11 @@
 #include "cli/trust.h"
 #include "course/lab_catalog.h"
 #include "course/script_output_format.h"
-#include "course/script_player.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/terminal.h"
+#include "session/script_player.h"
 
 namespace orrery::cli {
 

@@ -11,14 +11,14 @@
 #include <utility>
 #include <vector>
 
-#include "course/file_session.h"
 #include "course/script_output_format.h"
-#include "net/server/debugger_api_server.h"
 #include "platform/line_editor.h"
 #include "script/console/shell/paste.h"
 #include "script/console/shell/shell.h"
 #include "script/console/shell/transcript_reader.h"
 #include "script/console/syntax/script.h"
+#include "serve/server/debugger_api_server.h"
+#include "session/file_session.h"
 
 namespace orrery::cli {
 

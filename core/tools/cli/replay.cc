@@ -1,12 +1,12 @@
 // Implements `orrery replay`, which replays saved runs, and `orrery raft-script`, which runs etcd-io/raft's test
 // scripts.
-#include "analysis/raft_script/script.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/replay_checks.h"
 #include "course/script_output_format.h"
+#include "own_raft/raft_script/script.h"
 #include "platform/files.h"
 #include "script/console/runs/debugger_setup.h"
 #include "script/console/runs/run_file.h"

@@ -6,9 +6,9 @@
 #include <string>
 
 #include "course/script_output_format.h"
-#include "course/script_player.h"
 #include "explain/narration/recent_sentences.h"
 #include "platform/line_editor.h"
+#include "session/script_player.h"
 
 namespace orrery::cli {
 

@@ -9,15 +9,15 @@
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
 #include "cli/unoptimized_notice.h"
-#include "net/etcd/serving/auth_token.h"
-#include "net/etcd/serving/live_console.h"
-#include "net/etcd/serving/release_flag.h"
-#include "net/etcd/serving/server_process.h"
-#include "net/server/live_server.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
+#include "serve/etcd/serving/auth_token.h"
+#include "serve/etcd/serving/live_console.h"
+#include "serve/etcd/serving/release_flag.h"
+#include "serve/etcd/serving/server_process.h"
+#include "serve/server/live_server.h"
 
 namespace orrery::cli {
 

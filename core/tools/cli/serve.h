@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "net/etcd/serving/grpc_flags.h"
-#include "net/tls/tls_terminator.h"
+#include "serve/etcd/serving/grpc_flags.h"
+#include "serve/tls/tls_terminator.h"
 
 namespace orrery::cli {
 

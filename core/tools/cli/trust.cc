@@ -3,9 +3,9 @@
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/print.h"
-#include "course/file_session.h"
 #include "course/function_grader/bridge/runner.h"
 #include "platform/terminal.h"
+#include "session/file_session.h"
 
 namespace orrery::cli {
 

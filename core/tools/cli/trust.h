@@ -1,10 +1,10 @@
 // Decides which capabilities the subcommands grant, and implements their --trust flag and their question to the user.
 #pragma once
 
-#include "course/capabilities.h"
+#include "session/capabilities.h"
 
 namespace orrery::course {
-class FileSession;  // course/file_session.h
+class FileSession;  // session/file_session.h
 }
 
 namespace orrery::cli {

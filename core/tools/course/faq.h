@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "host/bug_catalog/search.h"
+#include "course/bug_catalog/search.h"
 
 namespace orrery::course {
 

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "course/file_session.h"
 #include "course/lab_record.h"
+#include "session/file_session.h"
 
 namespace orrery::course {
 

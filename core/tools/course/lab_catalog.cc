@@ -6,12 +6,12 @@
 #include "base/strings/shell_quote.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "course/student_variant.h"
+#include "course/bug_catalog/museum_scripts.h"
 #include "course/tracks.h"
-#include "host/bug_catalog/museum_scripts.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
+#include "session/student_variant.h"
 
 namespace orrery::course {
 

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "base/strings/split.h"
-#include "course/file_session.h"
 #include "course/lab_heading.h"
 #include "platform/files.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/forbidden_commands.h"
 #include "script/language/text/encoding.h"
+#include "session/file_session.h"
 
 namespace orrery::course {
 

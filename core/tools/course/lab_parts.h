@@ -13,10 +13,10 @@
 
 #include "course/lab_initial_view.h"
 #include "course/student_invariants.h"
-#include "course/student_variant.h"
 #include "course/task_limits.h"
 #include "script/console/syntax/script.h"
 #include "script/language/expression/expression.h"
+#include "session/student_variant.h"
 
 namespace orrery::course {
 

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "course/lab_parts.h"
-#include "course/script_player.h"
 #include "script/language/expression/expression.h"
+#include "session/script_player.h"
 
 namespace orrery::course {
 

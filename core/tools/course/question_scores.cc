@@ -5,7 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "course/file_session.h"
+#include "session/file_session.h"
 
 namespace orrery::course {
 

@@ -11,9 +11,9 @@
 #include "course/lab_record.h"
 #include "course/scoring/point_deduction.h"
 #include "course/scoring/prediction.h"
-#include "course/student_variant.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/command.h"
+#include "session/student_variant.h"
 
 namespace orrery::course {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "course/script_player.h"
 #include "explain/narration/recent_sentences.h"
+#include "session/script_player.h"
 
 namespace orrery::course {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "course/script_player.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "script/language/text/encoding.h"
+#include "session/script_player.h"
 
 namespace orrery::course {
 

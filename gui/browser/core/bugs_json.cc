@@ -3,8 +3,8 @@
 #include <array>
 
 #include "base/json.h"
+#include "course/bug_catalog/story_files.h"
 #include "course/faq.h"
-#include "host/bug_catalog/story_files.h"
 
 namespace orrery::browser {
 

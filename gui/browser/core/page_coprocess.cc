@@ -1,7 +1,7 @@
 // Implements Coprocess for the browser, where a process is a copy of a Python or JavaScript program in the core's own
 // worker (worker/programs.js). The process pool and the grader are therefore the same code as on other systems.
 #include "base/json.h"
-#include "host/node_runner/go_bridge/go_raft_build.h"
+#include "own_raft/node_runner/go_bridge/go_raft_build.h"
 #include "platform/sandbox/coprocess.h"
 #include "platform/sandbox/interpreter_shims.h"
 

@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "gui/browser/core/page_files.h"
-#include "host/importer/import_cluster.h"
 #include "platform/archive/read_data_dir.h"
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
@@ -15,6 +14,7 @@
 #include "platform/sandbox/free_memory.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
+#include "real_etcd/importer/import_cluster.h"
 
 namespace orrery {
 namespace browser {

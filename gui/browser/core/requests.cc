@@ -6,7 +6,6 @@
 
 #include "base/json.h"
 #include "base/text.h"
-#include "course/script_player.h"
 #include "gui/browser/core/bugs_json.h"
 #include "gui/browser/core/debugger_json.h"
 #include "gui/browser/core/document_json.h"
@@ -28,6 +27,7 @@
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
 #include "script/language/text/duration.h"
+#include "session/script_player.h"
 
 namespace orrery::browser {
 namespace {

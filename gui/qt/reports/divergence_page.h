@@ -5,10 +5,10 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
-#include "analysis/diagnose/diagnosis.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "real_etcd/diagnose/diagnosis.h"
 
 namespace orrery::gui {
 

@@ -6,10 +6,10 @@
 
 #include <QScrollBar>
 
-#include "analysis/robustness/report_text.h"
 #include "base/text.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/timeline/report_picture.h"
+#include "real_etcd/robustness/report_text.h"
 
 namespace orrery::gui {
 namespace {

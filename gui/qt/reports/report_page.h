@@ -4,11 +4,11 @@
 
 #include <memory>
 
-#include "analysis/robustness/report_check.h"
 #include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "real_etcd/robustness/report_check.h"
 
 namespace orrery::gui {
 

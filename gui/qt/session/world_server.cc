@@ -1,7 +1,7 @@
 #include "gui/qt/session/world_server.h"
 
 #include "gui/qt/paint/qt_strings.h"
-#include "net/server/debugger_api_server.h"
+#include "serve/server/debugger_api_server.h"
 
 namespace orrery::gui {
 namespace {

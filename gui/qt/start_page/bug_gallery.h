@@ -7,10 +7,10 @@
 #include <QGridLayout>
 #include <QLineEdit>
 
+#include "course/bug_catalog/catalog.h"
 #include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/start_page/cards.h"
-#include "host/bug_catalog/catalog.h"
 
 namespace orrery::gui {
 

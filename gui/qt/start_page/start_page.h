@@ -6,12 +6,12 @@
 
 #include <QTimer>
 
+#include "course/bug_catalog/catalog.h"
 #include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/start_page/cards.h"
 #include "gui/qt/start_page/lab_grid.h"
-#include "host/bug_catalog/catalog.h"
 
 namespace orrery::gui {
 

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "course/bug_catalog/story_files.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "host/bug_catalog/story_files.h"
 
 namespace orrery::gui {
 

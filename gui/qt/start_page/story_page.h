@@ -4,8 +4,8 @@
 
 #include <vector>
 
+#include "course/bug_catalog/catalog.h"
 #include "gui/qt/start_page/figure_board.h"
-#include "host/bug_catalog/catalog.h"
 
 namespace orrery::gui {
 

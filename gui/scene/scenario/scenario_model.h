@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "analysis/outcomes/find_report.h"
-#include "analysis/outcomes/map_report.h"
 #include "script/console/shell/paste.h"
+#include "search/outcomes/find_report.h"
+#include "search/outcomes/map_report.h"
 
 namespace orrery::scene {
 

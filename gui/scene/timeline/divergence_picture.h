@@ -2,9 +2,9 @@
 // term, as in the cluster diagram. Differing entries are highlighted and labeled with their requests.
 #pragma once
 
-#include "analysis/diagnose/log_comparison.h"
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/text_measurer.h"
+#include "real_etcd/diagnose/log_comparison.h"
 
 namespace orrery::scene {
 

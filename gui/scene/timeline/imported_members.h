@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "analysis/diagnose/diagnosis.h"
+#include "real_etcd/diagnose/diagnosis.h"
 #include "sim/timeline.h"
 
 namespace orrery::scene {

@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <string>
 
-#include "analysis/robustness/report_check.h"
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/text_measurer.h"
+#include "real_etcd/robustness/report_check.h"
 
 namespace orrery::scene {
 

@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
-#include "course/file_session.h"
 #include "gui/scene/base/scene.h"
 #include "gui/scene/queries/evidence_views.h"
 #include "gui/scene/queries/step_index.h"
 #include "gui/scene/requests/request_facts.h"
 #include "gui/scene/views/run_facts.h"
 #include "gui/session/status_text.h"
+#include "session/file_session.h"
 
 namespace orrery::gui {
 

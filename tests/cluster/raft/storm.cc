@@ -4,9 +4,9 @@
 #include <array>
 #include <utility>
 
-#include "analysis/raft_script/describe.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
+#include "own_raft/raft_script/describe.h"
 #include "raft/invariants/raft_invariants.h"
 
 namespace orrery::raft {

@@ -8,13 +8,13 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
-#include "course/file_session.h"
 #include "platform/files.h"
 #include "script/console/client_submission.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
 #include "script/etcdctl/etcdctl.h"
 #include "server/membership.h"
+#include "session/file_session.h"
 #include "sim/world_lookups.h"
 #include "source_dir.h"
 #include "tests/golden/etcdctl/case_file.h"

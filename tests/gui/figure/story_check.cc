@@ -8,9 +8,9 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
-#include "course/script_player.h"
 #include "explain/intervention.h"
 #include "explain/why_job.h"
+#include "session/script_player.h"
 
 namespace orrery::gui {
 namespace {

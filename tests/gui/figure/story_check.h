@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "course/bug_catalog/catalog.h"
 #include "gui/session/figure/figure.h"
-#include "host/bug_catalog/catalog.h"
 
 namespace orrery::gui {
 

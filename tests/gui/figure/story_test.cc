@@ -6,7 +6,7 @@
 
 #include "base/switches/bugs.h"
 #include "compat/bug_switches.h"
-#include "host/bug_catalog/story_files.h"
+#include "course/bug_catalog/story_files.h"
 #include "platform/files.h"
 #include "tests/gui/figure/story_check.h"
 

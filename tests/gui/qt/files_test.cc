@@ -12,12 +12,12 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "analysis/exporter/formats.h"
+#include "exporter/formats.h"
 #include "gui/qt/open_dialog.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/render.h"
-#include "host/importer/import_cluster.h"
 #include "platform/data_dir.h"
+#include "real_etcd/importer/import_cluster.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {

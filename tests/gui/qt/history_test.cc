@@ -18,7 +18,7 @@
 #include "platform/files.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/readable.h"
-#include "tests/tools/analysis/robustness/report_files.h"
+#include "tests/tools/real_etcd/robustness/report_files.h"
 
 namespace orrery::gui {
 namespace {

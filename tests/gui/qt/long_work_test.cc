@@ -8,7 +8,7 @@
 #include <QTimer>
 #include <gtest/gtest.h>
 
-#include "analysis/exporter/formats.h"
+#include "exporter/formats.h"
 #include "gui/session/violation_script.h"
 #include "tests/gui/hands.h"
 

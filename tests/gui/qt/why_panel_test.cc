@@ -7,10 +7,10 @@
 #include <QTest>
 #include <gtest/gtest.h>
 
+#include "course/bug_catalog/museum_scripts.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/shell.h"
 #include "gui/session/explainer.h"
-#include "host/bug_catalog/museum_scripts.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {

@@ -6,7 +6,7 @@
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/program_lights.h"
 #include "gui/scene/source/source_workspace.h"
-#include "host/node_runner/node_process_pool.h"
+#include "own_raft/node_runner/node_process_pool.h"
 #include "platform/files.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/temp_directory.h"

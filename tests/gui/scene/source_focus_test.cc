@@ -17,8 +17,8 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/lab_catalog.h"
-#include "course/script_player.h"
 #include "gui/scene/source/source_workspace.h"
+#include "session/script_player.h"
 #include "source_dir.h"
 
 namespace orrery::scene {

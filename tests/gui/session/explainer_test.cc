@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
+#include "course/bug_catalog/museum_scripts.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/scene/why/why_view.h"
-#include "host/bug_catalog/museum_scripts.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {

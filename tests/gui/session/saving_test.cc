@@ -1,8 +1,8 @@
 // Tests that a saved run keeps everything, that older readers and scripts keep working, and that damage is reported.
+#include "course/bug_catalog/museum_scripts.h"
 #include "debugger/source/source_lookup.h"
 #include "gui/scene/views/side_by_side_view.h"
 #include "gui/session/explainer.h"
-#include "host/bug_catalog/museum_scripts.h"
 #include "script/console/runs/run_file.h"
 #include "tests/gui/session/headless_controller.h"
 

@@ -15,7 +15,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-LAB = Path(__file__).resolve().parents[3] / "core/tools/host/go_raft/testdata/lab"
+LAB = Path(__file__).resolve().parents[3] / "core/tools/own_raft/go_raft/testdata/lab"
 SKIPPED = 77
 
 

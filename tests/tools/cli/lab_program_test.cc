@@ -11,7 +11,7 @@
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "tests/tools/cli/program.h"
-#include "tests/tools/net/programs.h"
+#include "tests/tools/serve/programs.h"
 
 namespace orrery {
 namespace {

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "tests/tools/cli/program.h"
-#include "tests/tools/net/etcd_process.h"
-#include "tests/tools/net/programs.h"
+#include "tests/tools/serve/etcd_process.h"
+#include "tests/tools/serve/programs.h"
 
 namespace orrery {
 namespace {

@@ -9,9 +9,9 @@
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/script_output_format.h"
-#include "course/script_player.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
+#include "session/script_player.h"
 #include "source_dir.h"
 
 namespace orrery::course {

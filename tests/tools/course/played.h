@@ -6,8 +6,8 @@
 
 #include <gtest/gtest.h>
 
-#include "course/file_session.h"
 #include "script/console/syntax/parser.h"
+#include "session/file_session.h"
 
 namespace orrery::course {
 

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "course/faq.h"
-#include "course/script_player.h"
+#include "session/script_player.h"
 #include "source_dir.h"
 
 namespace orrery::course {

@@ -4,7 +4,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "course/file_session.h"
 #include "course/function_grader/bridge/recording_wire.h"
 #include "course/function_grader/bridge/runner.h"
 #include "course/lab_progress.h"
@@ -12,6 +11,7 @@
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "script/console/syntax/parser.h"
+#include "session/file_session.h"
 #include "source_dir.h"
 
 namespace orrery::course {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "course/crash_sweep.h"
-#include "course/script_player.h"
+#include "session/script_player.h"
 #include "source_dir.h"
 
 namespace orrery::course {

@@ -104,7 +104,7 @@ class Interpreter {
   void set_edition(std::uint64_t edition) { edition_ = edition; }
   std::uint64_t edition() const { return edition_; }
 
-  // -- external clients (net/server/debugger_api_server.h). Their requests all go to one branch, the live branch.
+  // -- external clients (serve/server/debugger_api_server.h). Their requests all go to one branch, the live branch.
   // Makes the current branch the live one. If the cursor is in the past, it first starts a new branch there.
   Result<void> begin_live_line();
   void end_live_line() { live_ = {}; }

@@ -1,6 +1,6 @@
 // Plays script lines that a program supplies, as a test does through the public library or `orrery serve --control`.
 // Only the interpreter runs them, and it can reach nothing outside the simulator, so the lines have none of the
-// capabilities of course/capabilities.h.
+// capabilities of session/capabilities.h.
 #pragma once
 
 #include <string_view>

@@ -17,9 +17,9 @@
 #include "cli/fuzz/fuzz.h"
 #include "cli/print.h"
 #include "cli/trust.h"
-#include "net/etcd/etcd.h"
 #include "platform/sandbox/filesystem_jail.h"
 #include "script/console/syntax/command.h"
+#include "serve/etcd/etcd.h"
 
 namespace orrery::cli {
 

@@ -4,7 +4,7 @@
 #include "cli/confirm/confirm.h"
 #include "cli/mirror/compare_with_etcd.h"
 #include "cli/serve.h"
-#include "net/etcd/serving/auth_token.h"
+#include "serve/etcd/serving/auth_token.h"
 
 namespace orrery::cli {
 

@@ -6,10 +6,10 @@
 #include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "compat/bug_switches.h"
+#include "course/bug_catalog/descriptions.h"
+#include "course/bug_catalog/museum_page.h"
+#include "course/bug_catalog/museum_scripts.h"
 #include "course/faq.h"
-#include "host/bug_catalog/descriptions.h"
-#include "host/bug_catalog/museum_page.h"
-#include "host/bug_catalog/museum_scripts.h"
 #include "platform/files.h"
 
 namespace orrery::cli {

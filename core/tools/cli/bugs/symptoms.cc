@@ -1,5 +1,5 @@
 // Implements `orrery symptoms`, which asks up to six questions, lists the matching etcd bugs and plays each of them.
-#include "host/bug_catalog/symptoms.h"
+#include "course/bug_catalog/symptoms.h"
 
 #include <algorithm>
 #include <optional>
@@ -11,8 +11,8 @@
 #include "cli/commands.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
-#include "host/bug_catalog/catalog.h"
-#include "host/bug_catalog/descriptions.h"
+#include "course/bug_catalog/catalog.h"
+#include "course/bug_catalog/descriptions.h"
 #include "platform/files.h"
 #include "platform/line_editor.h"
 #include "platform/terminal.h"

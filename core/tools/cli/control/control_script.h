@@ -5,8 +5,8 @@
 
 #include <string_view>
 
-#include "net/server/live_server.h"
 #include "script/console/command_outcome.h"
+#include "serve/server/live_server.h"
 
 namespace orrery::cli {
 

@@ -11,9 +11,9 @@
 #include "base/text.h"
 #include "cli/control/control_script.h"
 #include "cli/json/json_output.h"
-#include "net/etcd/serving/server_process.h"
-#include "net/transport/sockets.h"
 #include "script/console/show/world_terms.h"
+#include "serve/etcd/serving/server_process.h"
+#include "serve/transport/sockets.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::cli {

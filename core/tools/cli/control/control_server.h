@@ -8,9 +8,9 @@
 #include <sys/types.h>
 #include <thread>
 
-#include "net/server/live_server.h"
-#include "net/transport/acceptor.h"
-#include "net/transport/http_server.h"
+#include "serve/server/live_server.h"
+#include "serve/transport/acceptor.h"
+#include "serve/transport/http_server.h"
 
 namespace orrery::cli {
 

@@ -10,9 +10,9 @@
 #include "cli/script_terminal_io.h"
 #include "cli/trust.h"
 #include "course/faq.h"
-#include "course/script_player.h"
 #include "platform/temp_directory.h"
 #include "platform/terminal.h"
+#include "session/script_player.h"
 
 namespace orrery::cli {
 

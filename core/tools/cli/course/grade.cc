@@ -19,12 +19,12 @@
 #include "course/function_grader/exercise_source.h"
 #include "course/lab_catalog.h"
 #include "course/record_integrity.h"
-#include "course/source_text.h"
 #include "platform/archive/unpack.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/temp_scope.h"
 #include "script/console/syntax/command.h"
+#include "session/source_text.h"
 
 namespace orrery::cli {
 

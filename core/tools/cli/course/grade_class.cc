@@ -16,9 +16,9 @@
 #include "course/gradebook/gradebook.h"
 #include "course/gradebook/test_reports.h"
 #include "course/lab_progress.h"
-#include "course/web_app_file.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
+#include "session/web_app_file.h"
 
 namespace orrery::cli {
 

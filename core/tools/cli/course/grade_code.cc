@@ -24,7 +24,6 @@
 #include "course/gradebook/reference_solution.h"
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
-#include "course/source_text.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/temp_directory.h"
@@ -32,6 +31,7 @@
 #include "script/console/runs/run_file.h"
 #include "script/console/show/show_story.h"
 #include "script/console/syntax/command.h"
+#include "session/source_text.h"
 #include "sim/student_function.h"
 
 namespace orrery::cli {

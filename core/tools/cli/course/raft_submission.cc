@@ -7,7 +7,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "host/node_runner/node_process_pool.h"
+#include "own_raft/node_runner/node_process_pool.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/sandbox/interpreter_shims.h"

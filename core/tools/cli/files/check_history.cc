@@ -2,19 +2,19 @@
 #include <algorithm>
 #include <chrono>
 
-#include "analysis/robustness/client_files.h"
 #include "base/json_string.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
-#include "course/file_session.h"
-#include "host/importer/import_cluster.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
+#include "real_etcd/importer/import_cluster.h"
+#include "real_etcd/robustness/client_files.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/language/text/encoding.h"
+#include "session/file_session.h"
 #include "sim/linearizability/checker.h"
 #include "sim/linearizability/run_history.h"
 

@@ -1,16 +1,16 @@
 // Implements `orrery export`, which converts a run to another tool's format or to a table.
-#include "analysis/exporter/formats.h"
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "cli/trust.h"
-#include "course/file_session.h"
 #include "course/lab_catalog.h"
-#include "course/script_narration.h"
-#include "course/script_player.h"
+#include "exporter/formats.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
+#include "session/file_session.h"
+#include "session/script_narration.h"
+#include "session/script_player.h"
 
 namespace orrery::cli {
 

@@ -43,7 +43,7 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
 
 struct ExportOptions {
   std::string what;    // a saved run, a script or a lab
-  std::string format;  // a name from analysis/exporter/formats.h
+  std::string format;  // a name from exporter/formats.h
   std::string to;      // a file; empty = stdout
   bool trust = false;  // a script gets the user's capabilities
 };

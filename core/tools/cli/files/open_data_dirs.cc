@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "host/importer/import_cluster.h"
+#include "real_etcd/importer/import_cluster.h"
 
 namespace orrery::cli {
 namespace {

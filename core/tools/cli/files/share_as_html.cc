@@ -4,12 +4,12 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "course/file_session.h"
-#include "course/shared_page.h"
-#include "course/web_app_file.h"
-#include "host/anonymize/anonymize_run.h"
-#include "host/anonymize/leak_check.h"
 #include "platform/files.h"
+#include "real_etcd/anonymize/anonymize_run.h"
+#include "real_etcd/anonymize/leak_check.h"
+#include "session/file_session.h"
+#include "session/shared_page.h"
+#include "session/web_app_file.h"
 
 namespace orrery::cli {
 namespace {

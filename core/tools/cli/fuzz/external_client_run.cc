@@ -13,13 +13,13 @@
 
 #include "base/text.h"
 #include "mvcc/revision.h"
-#include "net/server/live_server.h"
 #include "platform/interrupt.h"
 #include "platform/system_calls.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 #include "script/console/conditional_faults.h"
 #include "script/console/syntax/parser.h"
+#include "serve/server/live_server.h"
 #include "sim/world_lookups.h"
 
 // POSIX has no header that declares it.

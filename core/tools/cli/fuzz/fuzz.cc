@@ -21,13 +21,13 @@
 #include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/unoptimized_notice.h"
-#include "course/program_gate.h"
-#include "host/node_runner/node_process_pool.h"
+#include "own_raft/node_runner/node_process_pool.h"
 #include "platform/destination.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "platform/usable_cores.h"
 #include "platform/worker_pool.h"
+#include "session/program_gate.h"
 
 namespace orrery::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "analysis/fuzz/fuzzer.h"
-#include "host/node_runner/node_process_pool.h"
+#include "own_raft/node_runner/node_process_pool.h"
+#include "search/fuzz/fuzzer.h"
 
 namespace orrery::cli {
 

@@ -8,11 +8,11 @@
 #include "base/text.h"
 #include "cli/fuzz/external_client_run.h"
 #include "cli/print.h"
-#include "net/etcd/serving/release_flag.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/user_directories.h"
+#include "serve/etcd/serving/release_flag.h"
 #include "sim/linearizability/checker.h"
 
 namespace orrery::cli {

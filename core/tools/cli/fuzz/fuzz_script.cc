@@ -4,7 +4,6 @@
 #include <array>
 #include <map>
 
-#include "analysis/outcomes/find_report.h"
 #include "base/orrery_version.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -13,7 +12,6 @@
 #include "cli/print.h"
 #include "cli/progress_line.h"
 #include "cli/unoptimized_notice.h"
-#include "course/file_session.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
@@ -22,6 +20,8 @@
 #include "platform/worker_pool.h"
 #include "script/scenario/line_list.h"
 #include "script/scenario/script_lines.h"
+#include "search/outcomes/find_report.h"
+#include "session/file_session.h"
 
 namespace orrery::cli {
 namespace {

@@ -4,9 +4,6 @@
 #include <chrono>
 #include <utility>
 
-#include "analysis/fuzz/scenario_player.h"
-#include "analysis/fuzz/script_writer.h"
-#include "analysis/fuzz/shrink.h"
 #include "base/json.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
@@ -19,6 +16,9 @@
 #include "platform/user_directories.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
+#include "search/fuzz/scenario_player.h"
+#include "search/fuzz/script_writer.h"
+#include "search/fuzz/shrink.h"
 #include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::cli {

@@ -4,7 +4,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "host/node_runner/node_process_pool.h"
+#include "own_raft/node_runner/node_process_pool.h"
 #include "platform/interrupt.h"
 
 namespace orrery::cli {

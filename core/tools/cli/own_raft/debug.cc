@@ -11,9 +11,9 @@
 #include "cli/own_raft/own_raft_commands.h"
 #include "cli/own_raft/recorded_events.h"
 #include "cli/print.h"
-#include "course/file_session.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
+#include "session/file_session.h"
 #include "sim/external_node/go_raft.h"
 
 namespace orrery::cli {

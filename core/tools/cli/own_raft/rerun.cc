@@ -3,10 +3,10 @@
 #include "cli/own_raft/own_raft_commands.h"
 #include "cli/print.h"
 #include "cli/trust.h"
-#include "course/file_session.h"
 #include "course/raft_grader/grade.h"
 #include "script/console/runs/edited_replay.h"
 #include "script/console/syntax/parser.h"
+#include "session/file_session.h"
 #include "sim/external_node/go_raft.h"
 
 namespace orrery::cli {

@@ -16,10 +16,10 @@
 #include "course/faulty_line.h"
 #include "course/grade.h"
 #include "course/lab_progress.h"
-#include "course/student_variant.h"
 #include "platform/files.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/command_tokens.h"
+#include "session/student_variant.h"
 
 namespace orrery::course {
 

@@ -5,9 +5,9 @@
 #include "base/text.h"
 #include "course/function_grader/exercise_source.h"
 #include "course/function_grader/submission.h"
-#include "course/source_text.h"
 #include "platform/sandbox/filesystem_jail.h"
 #include "platform/temp_directory.h"
+#include "session/source_text.h"
 
 namespace orrery::course {
 

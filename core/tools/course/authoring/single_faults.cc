@@ -2,13 +2,13 @@
 
 #include <utility>
 
-#include "analysis/outcomes/fault_kinds.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/authoring/mistake_checks.h"
 #include "course/grade.h"
 #include "course/task_starts.h"
 #include "script/console/syntax/parser.h"
+#include "search/outcomes/fault_kinds.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::course {

@@ -3,18 +3,18 @@
 #include <algorithm>
 #include <utility>
 
-#include "analysis/fuzz/fuzzer.h"
-#include "analysis/fuzz/recorded_scenario.h"
-#include "analysis/fuzz/scenario_player.h"
-#include "analysis/fuzz/shrink.h"
 #include "base/assert.h"
 #include "base/invariant_catalog.h"
 #include "base/text.h"
 #include "course/failure_replay.h"
-#include "course/file_session.h"
 #include "course/scoring/failure_text.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/script.h"
+#include "search/fuzz/fuzzer.h"
+#include "search/fuzz/recorded_scenario.h"
+#include "search/fuzz/scenario_player.h"
+#include "search/fuzz/shrink.h"
+#include "session/file_session.h"
 #include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
 

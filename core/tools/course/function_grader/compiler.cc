@@ -38,9 +38,9 @@ constexpr std::array<std::string_view, 4> kIncludeRoots{"core", "core/cluster", 
                                                         "core/tools"};
 
 // The checker is linked with the archives in these folders of core/, except for those in the subfolders below.
-constexpr std::array<std::string_view, 8> kLinkedLayers{"tools/analysis", "base",     "cluster",
-                                                        "tools/course",   "debugger", "tools/host",
-                                                        "tools/platform", "sim"};
+constexpr std::array<std::string_view, 9> kLinkedLayers{
+    "base",           "cluster",        "debugger",        "sim",         "tools/course",
+    "tools/own_raft", "tools/platform", "tools/real_etcd", "tools/search"};
 constexpr std::array<std::string_view, 6> kUnlinkedFolders{
     "CMakeFiles", "authoring", "confirm", "gradebook", "mirror", "raft_grader"};
 

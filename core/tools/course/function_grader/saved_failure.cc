@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <optional>
 
-#include "analysis/fuzz/scenario_generator.h"
 #include "course/failure_replay.h"
-#include "course/file_session.h"
 #include "explain/program_failure.h"
 #include "script/console/runs/run_file.h"
+#include "search/fuzz/scenario_generator.h"
+#include "session/file_session.h"
 #include "sim/invariants/program_diagnostics.h"
 #include "sim/student_function.h"
 

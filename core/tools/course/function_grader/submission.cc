@@ -8,10 +8,10 @@
 #include "course/function_grader/compiler.h"
 #include "course/function_grader/unmodified_starter.h"
 #include "course/function_grader/verdict.h"
-#include "course/source_text.h"
 #include "platform/files.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/temp_directory.h"
+#include "session/source_text.h"
 
 namespace orrery::course::function_grader {
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "analysis/exporter/csv.h"
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/strings/markup.h"
@@ -11,6 +10,7 @@
 #include "base/text.h"
 #include "course/hint_requests.h"
 #include "course/record_integrity.h"
+#include "exporter/csv.h"
 
 namespace orrery::course {
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <iterator>
 
-#include "analysis/exporter/csv.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/function_grader/submission.h"
 #include "course/lab_record_format.h"
 #include "course/raft_grader/stages.h"
+#include "exporter/csv.h"
 
 namespace orrery::course {
 

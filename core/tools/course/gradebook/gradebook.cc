@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
-#include "analysis/exporter/csv.h"
 #include "base/strings/markup.h"
 #include "base/text.h"
+#include "exporter/csv.h"
 
 namespace orrery::course {
 

@@ -12,12 +12,12 @@
 #include "course/gradebook/roster_table.h"
 #include "course/gradebook/student_name.h"
 #include "course/lab_record_format.h"
-#include "course/source_text.h"
 #include "platform/archive/name_encoding.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
 #include "script/language/text/document_kind.h"
 #include "script/language/text/encoding.h"
+#include "session/source_text.h"
 
 namespace orrery::course {
 

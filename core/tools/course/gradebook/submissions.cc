@@ -15,13 +15,13 @@
 #include "course/function_grader/task.h"
 #include "course/gradebook/folder_layout.h"
 #include "course/lab_record_format.h"
-#include "course/source_text.h"
 #include "platform/archive/unpack.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
+#include "session/source_text.h"
 
 namespace orrery::course {
 

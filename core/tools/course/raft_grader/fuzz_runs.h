@@ -2,7 +2,7 @@
 // these fire timers together, partition a leader right after it has committed, and crash a node right after it has
 // promised something. Each run turns some faults down or off, because one fault can mask another. It ends with all
 // faults healed, and the cluster must then make progress.
-//   note: `orrery fuzz --program` (analysis/fuzz/program_scenarios.h) cannot do this job. It injects every fault,
+//   note: `orrery fuzz --program` (search/fuzz/program_scenarios.h) cannot do this job. It injects every fault,
 //            whereas a stage may inject only those that its lab has taught the program to survive, scaled to the
 //            program's measured timeouts. And a change to these schedules would change students' points.
 //   invariant: the same program and plan give the same runs.

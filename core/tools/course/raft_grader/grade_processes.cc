@@ -1,6 +1,6 @@
 // Grades a program that runs in processes. This is the only part of the grader that needs an operating system.
 #include "course/raft_grader/grade.h"
-#include "host/node_runner/node_process_pool.h"
+#include "own_raft/node_runner/node_process_pool.h"
 
 namespace orrery::course::raft_grader {
 

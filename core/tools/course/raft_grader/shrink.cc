@@ -4,9 +4,9 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/fuzz/delta_debugging.h"
-#include "analysis/fuzz/invariant_checked_run.h"
 #include "script/console/interpreter.h"
+#include "search/fuzz/delta_debugging.h"
+#include "search/fuzz/invariant_checked_run.h"
 
 namespace orrery::course::raft_grader {
 

@@ -1,4 +1,4 @@
-// Shrinks a failing run of the grader by delta debugging (analysis/fuzz/delta_debugging.h). The run is replayed on a
+// Shrinks a failing run of the grader by delta debugging (search/fuzz/delta_debugging.h). The run is replayed on a
 // TestCluster and not by the fuzzer's ScenarioPlayer, because only the grader's safety monitor recognizes its failure.
 #pragma once
 

@@ -1,9 +1,9 @@
 #include "course/raft_grader/test_cluster.h"
 
-#include "analysis/fuzz/invariant_checked_run.h"
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/client_submission.h"
+#include "search/fuzz/invariant_checked_run.h"
 #include "sim/invariants/external_node_invariants.h"
 #include "sim/world_lookups.h"
 

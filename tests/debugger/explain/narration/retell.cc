@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "course/script_player.h"
+#include "session/script_player.h"
 #include "source_dir.h"
 
 namespace orrery::narration::testing {

@@ -4,10 +4,10 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/fuzz/fuzzer.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "script/console/client_submission.h"
+#include "search/fuzz/fuzzer.h"
 
 namespace orrery::narration::testing {
 namespace {

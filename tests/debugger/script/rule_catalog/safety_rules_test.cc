@@ -7,14 +7,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "analysis/fuzz/fuzzer.h"
-#include "analysis/fuzz/script_writer.h"
 #include "base/assert.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/rule_catalog/rule_catalog.h"
+#include "search/fuzz/fuzzer.h"
+#include "search/fuzz/script_writer.h"
 #include "sim/invariants/run_invariants.h"
 #include "source_dir.h"
 #include "tests/debugger/script/console/console_fixture.h"

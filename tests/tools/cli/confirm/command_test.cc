@@ -7,15 +7,15 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "host/confirm/failpoints.h"
-#include "host/confirm/processes.h"
-#include "host/confirm/real_endpoints.h"
-#include "host/confirm/real_member.h"
-#include "host/confirm/summary.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
-#include "tests/tools/net/programs.h"
+#include "real_etcd/confirm/failpoints.h"
+#include "real_etcd/confirm/processes.h"
+#include "real_etcd/confirm/real_endpoints.h"
+#include "real_etcd/confirm/real_member.h"
+#include "real_etcd/confirm/summary.h"
+#include "tests/tools/serve/programs.h"
 
 namespace orrery::cli {
 namespace {

@@ -15,10 +15,10 @@
 #include "course/gradebook/class_table.h"
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
-#include "course/student_variant.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
+#include "session/student_variant.h"
 
 namespace orrery::course {
 namespace {

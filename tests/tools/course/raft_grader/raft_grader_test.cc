@@ -6,18 +6,18 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "analysis/fuzz/fuzzer.h"
-#include "analysis/fuzz/script_writer.h"
-#include "analysis/fuzz/shrink.h"
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
 #include "course/raft_grader/scenario.h"
 #include "course/raft_grader/shrink.h"
 #include "course/raft_grader/stages.h"
-#include "host/node_runner/node_process_pool.h"
+#include "own_raft/node_runner/node_process_pool.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
+#include "search/fuzz/fuzzer.h"
+#include "search/fuzz/script_writer.h"
+#include "search/fuzz/shrink.h"
 #include "source_dir.h"
 
 namespace orrery::course::raft_grader {

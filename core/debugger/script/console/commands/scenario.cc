@@ -1,5 +1,5 @@
 // Defines the commands about the run's own lines. The session carries them out, because it keeps the lines
-// (script/scenario and analysis/outcomes).
+// (script/scenario and search/outcomes).
 #include <array>
 
 #include "script/console/commands/command_groups.h"

@@ -1,0 +1,135 @@
+#include "session/program_gate.h"
+
+#include <utility>
+
+#include "base/json_string.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "own_raft/node_runner/go_bridge/go_raft_build.h"
+#include "platform/files.h"
+#include "platform/real_path.h"
+#include "platform/user_directories.h"
+#include "sim/external_node/go_raft.h"
+
+namespace orrery::course {
+
+namespace {
+
+std::string own_programs_file() {
+  const std::string home = platform::data_home();
+  return home.empty() ? "" : home + "/orrery/own-programs";
+}
+
+// `python3 node.py` is another program in a directory that came with a received run. `python3 /srv/node.py` is not.
+bool depends_on_directory(const std::string& program) {
+  if (const auto raft = external_node::go_raft_of(program)) return !raft->folder.starts_with('/');
+  bool is_first = true;
+  for (const std::string_view word : split_fields(program, " \t'\"")) {
+    const bool is_in_path = std::exchange(is_first, false) && word.find('/') == word.npos;
+    if (!is_in_path && !word.starts_with('/')) return true;
+  }
+  return false;
+}
+
+std::string own_programs_line(const std::string& program) {
+  const std::string directory = depends_on_directory(program) ? platform::real_path(".") : "";
+  return text("[{}, {}]\n", json_string(directory), json_string(program));
+}
+
+}  // namespace
+
+bool is_own_program(const std::string& program) {
+  const std::string known = "\n" + platform::read_file(own_programs_file()).value_or("");
+  return known.find("\n" + own_programs_line(program)) != std::string::npos;
+}
+
+std::string function_program(const std::string& path, const std::string& source) {
+  return text("{}#{:016x}", path, digest_bytes(source));
+}
+
+void remember_own_program(const std::string& program) {
+  const std::string file = own_programs_file();
+  if (file.empty() || program.empty() || is_own_program(program)) return;
+  (void)platform::make_folder(platform::folder_of(file));
+  (void)platform::write_file(file,
+                             platform::read_file(file).value_or("") + own_programs_line(program),
+                             {.is_private = true, .is_synced = false});
+}
+
+sim::ExternalNodeInterface ProgramGate::programs() {
+  const auto answer = [](void* whose, const sim::World& world,
+                         std::uint32_t member) -> Result<sim::Reply> {
+    auto& gate = *static_cast<ProgramGate*>(whose);
+    const auto admitted = gate.admit(world.config().program);
+    return admitted ? gate.pool_.programs().ask(world, member) : fail(admitted.error());
+  };
+  // A panel asks for traces while it is drawn, which is no time to ask the user a question.
+  const auto trace = [](void* whose, const sim::World& world, std::uint32_t member,
+                        std::size_t from) -> Result<std::vector<std::string>> {
+    auto& gate = *static_cast<ProgramGate*>(whose);
+    const bool was_declined = std::exchange(gate.was_declined_, true);
+    const std::string& program = world.config().program;
+    const bool may_start = gate.capabilities_.programs != Capabilities::Programs::None;
+    if (may_start && !gate.admitted_.contains(program) && is_own_program(program)) {
+      gate.approve(program);
+    }
+    const bool was_in_command = std::exchange(gate.is_in_command_, false);
+    const auto admitted = gate.admit(program);
+    gate.was_declined_ = was_declined;
+    gate.is_in_command_ = was_in_command;
+    if (!admitted) return fail(admitted.error());
+    const sim::ExternalNodeInterface pool = gate.pool_.programs();
+    if (pool.trace == nullptr) return fail(Errc::Unsupported, "the program cannot be started here");
+    return pool.trace(pool.whose, world, member, from);
+  };
+  const auto restart = [](void* whose) {
+    const sim::ExternalNodeInterface pool = static_cast<ProgramGate*>(whose)->pool_.programs();
+    if (pool.restart != nullptr) pool.restart(pool.whose);
+  };
+  return {.answer = answer, .whose = this, .trace = trace, .restart = restart};
+}
+
+Result<void> ProgramGate::build(const std::string& program,
+                                const ProgressCallback& progress_callback) {
+  const auto raft = external_node::go_raft_of(program);
+  if (!raft) return {};
+  if (auto admitted = admit(program); !admitted) return admitted;
+  const auto built = node_runner::build_go_raft(*raft, progress_callback);
+  return built ? Result<void>() : fail(built.error());
+}
+
+void ProgramGate::begin_command(const Capabilities& capabilities, std::string program) {
+  capabilities_ = capabilities;
+  program_before_ = std::move(program);
+  is_in_command_ = true;
+}
+
+void ProgramGate::end_command() {
+  is_in_command_ = false;
+  was_declined_ = false;
+}
+
+Result<void> ProgramGate::admit(const std::string& program) {
+  using Programs = Capabilities::Programs;
+  const Programs level = capabilities_.programs;
+  if (level != Programs::None && admitted_.contains(program)) return {};
+  // Within the interpreter only `cluster` changes the program, even if it is nested in `quietly` or `repeat`.
+  const bool is_named = level >= Programs::Named && is_in_command_ && program != program_before_;
+  if (is_named) remember_own_program(program);
+  bool is_admitted = is_named || level == Programs::Any;
+  if (!is_admitted && level != Programs::None && !was_declined_) {
+    const ProgramPrompt& prompt = capabilities_.prompt;
+    is_admitted = is_own_program(program) ||
+                  (prompt.approves != nullptr && prompt.approves(prompt.whose, program));
+    was_declined_ = !is_admitted;
+  }
+  if (is_admitted) {
+    admitted_.insert(program);
+    return {};
+  }
+  return fail(Errc::InvalidState, text("the program {} was not started, because an untrusted file "
+                                       "asked to run it. If you trust the file, use --trust",
+                                       json_string(program)));
+}
+
+}  // namespace orrery::course

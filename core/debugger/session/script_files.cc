@@ -1,0 +1,81 @@
+#include "session/script_files.h"
+
+#include "base/text.h"
+#include "platform/files.h"
+#include "platform/real_path.h"
+#include "platform/user_directories.h"
+
+namespace orrery::course {
+
+namespace {
+
+// `folder` ends in a slash.
+bool is_lab_directory(const std::string& folder) {
+  return platform::file_exists(folder + "scenario.crank") &&
+         platform::file_exists(folder + "lab.md");
+}
+
+// Compares real paths, so that neither ".." nor a symbolic link leads out.
+bool belongs_to_script(const std::string& named_path, const std::string& named_script) {
+  constexpr std::string_view kScript = ".crank";
+  const std::string path = platform::real_path(named_path);
+  const std::string script = platform::real_path(named_script);
+  if (path.empty() || script.empty()) return false;
+  const std::string folder = platform::folder_of(script);
+  const std::string disks = script.substr(0, script.rfind(kScript)) + ".disks/";
+  if (path.starts_with(disks) || (path.starts_with(folder) && path.ends_with(kScript))) return true;
+  // A lab keeps some of its scripts one level down.
+  const std::string above = platform::folder_of(folder.substr(0, folder.size() - 1));
+  return (is_lab_directory(folder) && path.starts_with(folder)) ||
+         (is_lab_directory(above) && path.starts_with(above));
+}
+
+}  // namespace
+
+Result<std::string> ScriptFiles::to_read(const std::string& name, const std::string& script,
+                                         const Capabilities& capabilities) const {
+  if (const auto found = written_.find(name); found != written_.end()) return found->second;
+  for (const auto& [folder, path] : written_) {
+    const bool is_inside = name.starts_with(folder + "/") && name.find("..") == std::string::npos;
+    if (is_inside) return path + name.substr(folder.size());
+  }
+  const std::string beside = platform::folder_of(script) + name;
+  const std::string path = !name.starts_with('/') && platform::file_exists(beside) ? beside : name;
+  if (capabilities.reads_files || belongs_to_script(path, script)) return path;
+  return fail(Errc::NotFound, text("{}: either the file does not exist, or the script is untrusted "
+                                   "and is not allowed to read it. If you trust "
+                                   "the script, run it with `orrery play` or use --trust",
+                                   name));
+}
+
+Result<std::string> ScriptFiles::to_write(const std::string& name,
+                                          const Capabilities& capabilities) {
+  if (capabilities.writes_files) return name;
+  if (!scratch_) {
+    scratch_ = std::make_shared<platform::TempDirectory>();
+    scratch_entries_ = std::make_shared<std::size_t>(0);
+  }
+  if (scratch_->folder().empty()) {
+    return fail(Errc::Io, text("{}: cannot create a temporary directory for this file; set TMPDIR "
+                               "to a writable directory",
+                               name));
+  }
+  // Only the extension is kept, because it selects the format.
+  return text("{}/{}{}", scratch_->folder(), ++*scratch_entries_,
+              name.ends_with(".crank") ? ".crank" : "");
+}
+
+std::vector<std::string> ScriptFiles::diverted() const {
+  std::vector<std::string> out;
+  for (const auto& [name, path] : written_) {
+    if (name != path) out.push_back(name);
+  }
+  return out;
+}
+
+bool is_in_built_in_lab(const std::string& script) {
+  const std::string labs = platform::real_path(platform::share_folder() + "/labs");
+  return !labs.empty() && platform::real_path(script).starts_with(labs + "/");
+}
+
+}  // namespace orrery::course

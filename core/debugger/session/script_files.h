@@ -1,0 +1,42 @@
+// ScriptFiles turns the file names in a session's commands into paths, within the session's capabilities.
+//
+// Without the capability to read, a script still reads what belongs to it: the scripts (*.crank) in and below its
+// directory, the disks that were saved with it (NAME.disks), and anything in its lab's directory. Without the
+// capability to write, its files go to a temporary directory, so that `eject n1 old` followed by `load n1 old` works
+// everywhere.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "platform/temp_directory.h"
+#include "session/capabilities.h"
+
+namespace orrery::course {
+
+class ScriptFiles {
+ public:
+  // Looks among the files written so far, then next to the script, then in the working directory.
+  Result<std::string> to_read(const std::string& name, const std::string& script,
+                              const Capabilities& capabilities) const;
+  Result<std::string> to_write(const std::string& name, const Capabilities& capabilities);
+  // Called once `path`, which to_write() returned, has been written.
+  void note_written(const std::string& name, const std::string& path) { written_[name] = path; }
+
+  // The names whose content went to a temporary directory.
+  std::vector<std::string> diverted() const;
+
+ private:
+  std::map<std::string, std::string> written_;  // name: path
+  // Copies of a session share the directory. Every write gets a new name in it, so they never disturb each other.
+  std::shared_ptr<platform::TempDirectory> scratch_;
+  std::shared_ptr<std::size_t> scratch_entries_;
+};
+
+// Whether the script is one of those in the `labs` folder that comes with Orrery.
+bool is_in_built_in_lab(const std::string& script);
+
+}  // namespace orrery::course

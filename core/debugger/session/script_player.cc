@@ -1,0 +1,158 @@
+#include "session/script_player.h"
+
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <optional>
+#include <utility>
+
+#include "base/assert.h"
+#include "explain/narration/recent_sentences.h"
+#include "sim/fault_repairs.h"
+
+namespace orrery::course {
+
+namespace {
+
+// Another run than the one before?
+bool begins_again(const script::CommandBody& body) {
+  const script::Arguments* load = script::arguments_of(body, "load");
+  return holds_alternative<script::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
+}
+
+}  // namespace
+
+Result<ScriptPlayer> ScriptPlayer::open(const std::string& file, const Variation& variation) {
+  auto script = script_in(file, variation);
+  if (!script) return fail(script.error());
+  ScriptPlayer play(std::move(*script));
+  play.session_.vary(variation);
+  play.session_.prepare_for(play.script_);
+  play.skip_empty_blocks();
+  return play;
+}
+
+void ScriptPlayer::skip_empty_blocks() {
+  while (block_ < script_.blocks.size() && command_ == script_.blocks[block_].commands.size()) {
+    ++block_;
+    command_ = 0;
+    output_ = {};
+  }
+}
+
+LabScene ScriptPlayer::next() {
+  skip_empty_blocks();
+  check(!done(), "the play has another scene");
+  const script::ScriptBlock& block = script_.blocks[block_];
+  LabScene scene{.command = block.commands[command_], .line = {}, .outcome = {}};
+  scene.line = script::to_text(scene.command.body);
+  ++position_;
+  if (looks_at_invariants_ && begins_again(scene.command.body)) {
+    find_broken(broken_, scene.command.place.line);
+  }
+  const sim::Timeline& timeline = session_.interpreter().timeline();
+  scene.from = timeline.position();
+  scene.outcome = session_.execute(script_, block_, command_);
+  if (begins_again(scene.command.body)) scene.from = timeline.position();
+  if (holds_alternative<script::Listen>(scene.outcome.demand)) {
+    scene.outcome.error =
+        script::fail_at(
+            scene.command.place,
+            "a script cannot start the API server for external clients; use `listen` in "
+            "`orrery console` or in the debugger")
+            .value();
+  }
+  std::ranges::copy(scene.outcome.pieces, std::back_inserter(output_.pieces));
+  if (!scene.outcome.error && ++command_ == block.commands.size()) {
+    const auto same = session_.compare(script_.file, block, output_);
+    if (!same) scene.outcome.error = same.error();
+    if (same && block.has_expectation) ++held_;
+  }
+  if (!scene.outcome.error && !is_unseen_) foresee(scene);
+  ended_ = scene.outcome.error || holds_alternative<script::Quit>(scene.outcome.demand);
+  if (!scene.outcome.error && is_command(scene.command.body, {"expect", "goal", "until"})) ++held_;
+  skip_empty_blocks();
+  return scene;
+}
+
+LabScene ScriptPlayer::next_unseen() {
+  const bool was_unseen = std::exchange(is_unseen_, true);
+  LabScene scene = next();
+  is_unseen_ = was_unseen;
+  return scene;
+}
+
+Result<void> ScriptPlayer::skip_to(std::size_t position) {
+  std::optional<Error> error;
+  while (!done() && position_ < position) error = next_unseen().outcome.error;
+  return error ? fail(*error) : Result<void>();
+}
+
+Result<void> ScriptPlayer::to_end() {
+  return skip_to(std::numeric_limits<std::size_t>::max());
+}
+
+// Finds the question's answer by playing ahead to where the simulation reveals it. A starter package cannot do this.
+void ScriptPlayer::foresee(LabScene& scene) const {
+  auto* ask = get_if<script::Ask>(&scene.outcome.demand);
+  if (ask == nullptr || ask->is_revealed()) return;
+  ScriptPlayer ahead = *this;
+  ahead.is_unseen_ = true;
+  ahead.looks_at_invariants_ = false;
+  ahead.skip_empty_blocks();
+  while (!ahead.done()) {
+    const LabScene next = ahead.next();
+    scene.outcome.error = next.outcome.error;
+    if (next.outcome.error) return;
+    if (holds_alternative<script::Ask>(next.command.body)) return;
+    if (script::arguments_of(next.command.body, "reveal") == nullptr) continue;
+    *ask = ahead.session_.interpreter().question().posed()->ask;
+    return;
+  }
+}
+
+void ScriptPlayer::find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ended_by) {
+  const auto add = [&](const Violation& what, std::size_t step) {
+    const bool is_known = std::ranges::any_of(found, [&](const ViolatedInvariant& one) {
+      return one.ended_by == ended_by && one.what.invariant == what.invariant;
+    });
+    if (!is_known) found.push_back({.what = what, .step = step, .ended_by = ended_by});
+  };
+  const script::Report report = session_.interpreter().report(true);
+  for (const script::Finding& one : report.steps) add(one.what, one.position);
+  // A partitioned or held member has not failed. The whole-run properties apply only once it is back.
+  const sim::World& world = session_.interpreter().world();
+  if (!world.network().cuts().empty() || !world.held().empty()) return;
+  if (!sim::lasting_faults(world).empty()) return;
+  for (const Violation& one : report.at_rest) {
+    add(one, session_.interpreter().timeline().position());
+  }
+}
+
+std::vector<ViolatedInvariant> ScriptPlayer::violated_invariants() {
+  std::vector<ViolatedInvariant> out = broken_;
+  find_broken(out, 0);
+  return out;
+}
+
+std::vector<narration::NarratedStep> ScriptPlayer::landmarks(const LabScene& scene,
+                                                             std::size_t max_count) const {
+  return narration::recent_narration(
+      session_.interpreter().timeline(),
+      {.from = scene.from, .max_steps = max_count, .limit = narration::Rank::Landmark});
+}
+
+Result<script::Script> rewrite(script::Script script, const Capabilities& capabilities) {
+  FileSession session;
+  session.prepare_for(script);
+  session.grant(capabilities);
+  return script::play_script(std::move(script), script::PlayMode::Rewrite,
+                             [&](const script::Command& command) -> Result<std::string> {
+                               const script::Outcome outcome =
+                                   session.execute(command, script::to_text(command.body));
+                               if (outcome.error) return fail(*outcome.error);
+                               return script::output_of(outcome);
+                             });
+}
+
+}  // namespace orrery::course

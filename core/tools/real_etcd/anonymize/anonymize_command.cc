@@ -1,0 +1,129 @@
+#include "real_etcd/anonymize/anonymize_command.h"
+
+#include <cctype>
+#include <optional>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "real_etcd/anonymize/message_fields.h"
+#include "script/console/client_submission.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/txn_text.h"
+
+namespace orrery::anonymize {
+namespace {
+
+// Returns the kind of data at this position of a client command.
+std::optional<Datum> datum_at(const script::CommandRow& row, std::string_view place) {
+  if (place == "KEY" || place == "RANGE_END") return Datum::Key;
+  if (place == "VALUE") return row.name == "user" ? Datum::Secret : Datum::Value;
+  if (place == "USER" || place == "ROLE" || place == "--user") return Datum::Name;
+  if (place == "--new-user-password") return Datum::Secret;
+  return std::nullopt;
+}
+
+class Line {
+ public:
+  explicit Line(Pseudonyms& pseudonyms) : pseudonyms_(pseudonyms) {}
+
+  void change(script::PlainCommand& command) {
+    script::Arguments& arguments = command.arguments;
+    // Also register the range end that the prefix implies, so that an explicit use of it selects the same keys.
+    if (arguments.is_on("--prefix"))
+      (void)pseudonyms_(Datum::Key, rpc::prefix_end(arguments.text("KEY")));
+    arguments.change([&](std::string_view place, const std::string& word) {
+      const auto datum = datum_at(*command.row, place);
+      if (place == "TEXT") return pseudonyms_.replace_in_text(word);
+      if (!datum) return word;
+      return datum == Datum::Name ? login(word) : pseudonyms_(*datum, word);
+    });
+    if (command.row->block == script::Block::Txn) change_txn(arguments);
+  }
+
+ private:
+  void change_txn(script::Arguments& arguments) {
+    auto parts = script::parse_txn(arguments);
+    if (!parts) return;
+    for (rpc::Compare& compare : parts->compares) MessageTexts(pseudonyms_).replace(compare);
+    for (auto* ops : {&parts->success, &parts->failure}) {
+      for (script::PlainCommand& op : *ops) change(op);
+    }
+    arguments.set("TXN", script::to_text(*parts));
+  }
+
+  // "name" or "name:password"
+  std::string login(const std::string& user) {
+    const std::size_t colon = user.find(':');
+    const std::string name = pseudonyms_(Datum::Name, user.substr(0, colon));
+    if (colon == std::string::npos) return name;
+    return name + ":" + pseudonyms_(Datum::Secret, user.substr(colon + 1));
+  }
+
+  Pseudonyms& pseudonyms_;
+};
+
+// Directory names may be private, so only file names are kept.
+std::string without_folders(const std::string& line) {
+  std::string out;
+  for (const std::string_view word : split_fields(line)) {
+    out += text(" {}", word.substr(word.find_last_of('/') + 1));
+  }
+  return out;
+}
+
+// A string that no request contains is still the user's, like the value that an `until` waited for in vain.
+std::string literal_pseudonym(Pseudonyms& pseudonyms, const std::string& literal) {
+  for (const Datum kind : {Datum::Key, Datum::Name}) {
+    if (pseudonyms.all(kind).contains(literal)) return pseudonyms(kind, literal);
+  }
+  return pseudonyms(Datum::Value, literal);
+}
+
+// Quoted strings are decoded first, because escapes make them differ from the data that they stand for.
+std::string in_free_text(Pseudonyms& pseudonyms, const std::string& line) {
+  const script::SourceLine source{.file = {}, .number = 0, .text = line};
+  std::string out;
+  std::size_t done = 0;
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    if (!script::is_quote(line[at])) continue;
+    const bool is_apostrophe =
+        line[at] == '\'' && at > 0 && std::isalnum(static_cast<unsigned char>(line[at - 1])) != 0;
+    if (is_apostrophe) continue;
+    const auto literal = script::quoted_part(source, at);
+    if (!literal) continue;
+    out += pseudonyms.replace_in_text(line.substr(done, at - done)) +
+           quoted(literal_pseudonym(pseudonyms, *literal));
+    done = script::behind_quotes(line, at);
+    at = done - 1;
+  }
+  return out + pseudonyms.replace_in_text(line.substr(done));
+}
+
+}  // namespace
+
+Result<std::string> anonymized_call(Pseudonyms& pseudonyms, const std::string& line) {
+  const auto command = script::parse_command_text("", line);
+  if (!command) return fail(command.error());
+  if (script::arguments_of(command->body, "transfer") != nullptr) {
+    return fail(Errc::Unsupported,
+                "the run cannot be anonymized, because its `transfer` command (a bank transfer "
+                "between two keys) needs the stored values to remain numbers");
+  }
+  auto out = get<script::PlainCommand>(command->body);
+  Line(pseudonyms).change(out);
+  return script::to_text(script::CommandBody(std::move(out)));
+}
+
+Result<std::string> anonymized_line(Pseudonyms& pseudonyms, const std::string& line) {
+  const auto command = script::parse_command_text("", line);
+  if (command && script::is_submission(command->body)) return anonymized_call(pseudonyms, line);
+  const std::size_t name = std::min(line.find_first_of(" \n"), line.size());
+  const std::string verb = line.substr(0, name);
+  std::string rest = in_free_text(pseudonyms, line.substr(name));
+  if (verb == "load" || verb == "open" || verb == "eject") rest = without_folders(rest);
+  return verb + rest;
+}
+
+}  // namespace orrery::anonymize

@@ -1,0 +1,17 @@
+// Anonymizes a saved run by replaying it with different keys, values and names. All data is collected first, because
+// pseudonyms must preserve the order of all strings. An action that is impossible with the pseudonyms is an error, so
+// the result is always the same scenario.
+#pragma once
+
+#include "base/result.h"
+#include "real_etcd/anonymize/pseudonyms.h"
+#include "sim/timeline.h"
+
+namespace orrery::anonymize {
+
+// Collects the user data in the run, without assigning pseudonyms yet. Fails with the name of an unreadable file.
+Result<Pseudonyms> data_of(const sim::Timeline& timeline);
+// The current branch, with the cursor where it was. `used` receives the pseudonyms, for check_no_leak().
+Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used = nullptr);
+
+}  // namespace orrery::anonymize

@@ -1,0 +1,194 @@
+// Plans requests, watches and locks for a real cluster.
+#include <algorithm>
+#include <type_traits>
+
+#include "base/text.h"
+#include "proto/rpc/methods.h"
+#include "real_etcd/confirm/planner.h"
+#include "real_etcd/confirm/response_lines.h"
+#include "real_etcd/mirror/mirrorable_commands.h"
+#include "real_etcd/mirror/nested_message.h"
+#include "script/console/client_submission.h"
+#include "server/membership.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::cli {
+namespace {
+
+// A script may name any address, but real members must dial only each other.
+bool has_only_member_urls(const rpc::Request& request) {
+  const auto is_member = [](const std::string& url) {
+    const std::uint32_t no = server::number_of_url(url);
+    return no != 0 && server::peer_url_of(no) == url;
+  };
+  const auto* add = nested_message<rpc::ClusterRequest, rpc::MemberAddRequest>(&request);
+  const auto* update = nested_message<rpc::ClusterRequest, rpc::MemberUpdateRequest>(&request);
+  return (add == nullptr || std::ranges::all_of(add->peer_urls, is_member)) &&
+         (update == nullptr || std::ranges::all_of(update->peer_urls, is_member));
+}
+
+bool has_unusual_session(const client::ClientCommand& command) {
+  const auto* program = get_if<client::BeginProgram>(&command);
+  const auto* lock = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
+  return lock != nullptr && (lock->borrows_lease || lock->ignores_expiry);
+}
+
+void prefer_endpoint(std::vector<std::uint32_t>& endpoints, std::uint32_t member) {
+  const auto found = std::ranges::find(endpoints, member);
+  if (found != endpoints.end()) std::ranges::rotate(endpoints, found);
+}
+
+}  // namespace
+
+template <class Begin>
+real::ClientRoute Planner::route_of(const Begin& begin, std::uint32_t client_id) const {
+  const bool is_careful = begin.among.size() > 1 || std::is_same_v<Begin, client::BeginProgram>;
+  real::ClientRoute route{.client = client_id,
+                          .endpoints = begin.among,
+                          .habits = {.avoids_silent_members = is_careful,
+                                     .pings = is_careful || begin.style.as_etcdctl}};
+  for (std::uint32_t no = 1; begin.among.empty() && no <= world().member_count(); ++no) {
+    if (begin.via == 0 || begin.via == no) route.endpoints.push_back(no);
+  }
+  return route;
+}
+
+Result<void> Planner::submit(const script::Arguments& arguments) {
+  const auto submission = script::submission_of(command_->body, world());
+  if (!submission) return fail(Errc::Expectation, submission.error().detail);
+  const bool is_background = arguments.has("--background");
+  const client::ClientCommand& command = submission->command;
+  if (const auto* begin = get_if<client::BeginCall>(&command)) {
+    return call(*begin, submission->client, is_background);
+  }
+  if (arguments.is_on("--kill") || has_unusual_session(command)) {
+    return unmapped(
+        "`cancel --kill`, `lock --lease` and `elect --ignore-expiry` are supported only in the "
+        "simulator");
+  }
+  const auto* program = get_if<client::BeginProgram>(&command);
+  if (program != nullptr && (holds_alternative<client::KeepAlive>(program->work) ||
+                             holds_alternative<client::LockHold>(program->work))) {
+    return start_session(*program, submission->client, is_background);
+  }
+  if (const auto* watch = get_if<client::BeginWatch>(&command)) {
+    if (watch->window != 0 || watch->frame != 0 || watch->needs_leader || arguments.has("--slow")) {
+      approximate("the real watch has no --window, --frame, --slow or --require-leader");
+    }
+    watches_.insert(watch->name);
+  } else if (const std::string name = watch_name_in(command);
+             !watches_.contains(name) && !sessions_.contains(name)) {
+    return unmapped(
+        "only requests, watches, lease keep-alives, locks and campaigns are supported; other "
+        "simulated clients, such as informers and v2 API long polls, are not");
+  }
+  if (const auto* pause = get_if<client::PauseWatch>(&command);
+      pause != nullptr && pause->app_only) {
+    return unmapped(
+        "`pause --app` models etcd's Go client, and real etcd is watched over raw gRPC");
+  }
+  real::WatchCommand step{.command = command, .is_background = is_background};
+  const auto* begin = get_if<client::BeginWatch>(&command);
+  if (begin != nullptr) step.route = route_of(*begin, submission->client);
+  emit(std::move(step));
+  auto done = play();
+  const client::Watch* opened =
+      begin == nullptr ? nullptr : script::find_watch(world(), begin->name).watch;
+  if (opened != nullptr)
+    prefer_endpoint(get<real::WatchCommand>(plan_.steps.back().what).route.endpoints, opened->via);
+  return done;
+}
+
+Result<void> Planner::start_session(const client::BeginProgram& program, std::uint32_t client_id,
+                                    bool is_background) {
+  sessions_.insert(program.name);
+  emit(real::StartSession{program, LeaseId(), route_of(program, client_id), is_background});
+  auto done = play();
+  // The real lock gets the model's lease ID, so that the script can name its lease and its key.
+  LeaseId& lease = get<real::StartSession>(plan_.steps.back().what).lease;
+  if (const client::LockHold* lock = lock_named(program.name)) lease = lock->lease;
+  if (const auto* renewal = get_if<client::KeepAlive>(&program.work)) lease = renewal->lease;
+  return done;
+}
+
+const client::LockHold* Planner::lock_named(const std::string& name) const {
+  const client::Program* program = script::find_program(world(), name).program;
+  return program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
+}
+
+std::string Planner::watch_name_in(const client::ClientCommand& command) {
+  if (const auto* cancel = get_if<client::CancelWatch>(&command)) return cancel->name;
+  if (const auto* progress = get_if<client::AskProgress>(&command)) return progress->name;
+  const auto* pause = get_if<client::PauseWatch>(&command);
+  return pause == nullptr ? "" : pause->name;
+}
+
+Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_id,
+                           bool is_background) {
+  if (kind_of(command_->body) != MirrorKind::Call || rpc::method_of(begin.request) == nullptr) {
+    return unmapped("this request is not supported");
+  }
+  if (!has_only_member_urls(begin.request)) {
+    return unmapped(text(
+        "each peer URL must be the URL that the simulator assigns to a member, such as {} for n4",
+        server::peer_url_of(4)));
+  }
+  if (is_background && holds_alternative<rpc::ClusterRequest>(begin.request) &&
+      nested_message<rpc::ClusterRequest, rpc::MemberListRequest>(&begin.request) == nullptr) {
+    return unmapped("a membership change cannot run in the background");
+  }
+  const auto* user = nested_message<rpc::AuthRequest, rpc::AuthUserAddRequest>(&begin.request);
+  if (user != nullptr && user->name == "root") plan_.root = {user->name, user->password};
+  if (begin.login.name == "root" && plan_.root.password.empty()) plan_.root = begin.login;
+  std::string label = text("line {}, `{}`", command_->place.line, begin.line);
+  if (const std::size_t times = ++labels_[label]; times > 1) label += text(" ({})", times);
+  plan_.model[label] = {net::kNoAnswerLine};
+  last_label_ = label;
+  const client::Client* known = sim::find_client(world(), client_id);
+  pending_.push_back({plan_.steps.size(), client_id, known == nullptr ? 1 : known->next_call()});
+  emit(real::SendRequest{.label = label,
+                         .client = client_id,
+                         .command = begin,
+                         .members = begin.each ? begin.among : std::vector{std::max(begin.via, 1U)},
+                         .is_background = is_background,
+                         .timeout = begin.plan.has_chosen_timeout
+                                        ? begin.plan.timeout
+                                        : world().config().settings.calls.client_timeout,
+                         .route = route_of(begin, client_id)});
+  return play();
+}
+
+net::Lines Planner::lines_of(const client::Call& done) const {
+  const auto lines_from = [&](std::uint32_t no, const std::optional<server::CallAnswer>& answer) {
+    if (no == 0 || no > world().member_count()) return simulated_lines(done.request, answer);
+    return simulated_lines(done.request, answer, world().member(no).plan().version);
+  };
+  if (!done.each) return lines_from(done.via, done.answer);
+  net::Lines lines;
+  for (const client::CallPart& part : done.parts)
+    std::ranges::move(lines_from(part.via, part.answer), std::back_inserter(lines));
+  // A failed login ends the call. The real run logs in at each endpoint that is left.
+  for (std::size_t i = done.parts.size(); i < done.among.size(); ++i)
+    std::ranges::move(lines_from(done.among[i], done.answer), std::back_inserter(lines));
+  return lines;
+}
+
+void Planner::collect_answers() {
+  std::erase_if(pending_, [&](const PendingCall& pending) {
+    const client::Client* client = sim::find_client(world(), pending.client);
+    const client::Call* done = client == nullptr ? nullptr : client->calls().find(pending.number);
+    if (done == nullptr || !done->answer) return false;
+    auto& step = get<real::SendRequest>(plan_.steps[pending.step].what);
+    plan_.model[step.label] = lines_of(*done);
+    for (const Error& error : done->token_rejections) {
+      if (done->login.keeps_token)
+        plan_.model[step.label].push_back(token_rejection_line(error.detail));
+    }
+    if (!done->each && done->via != 0) step.members = {done->via};
+    prefer_endpoint(step.route.endpoints, done->via);
+    if (!done->answer->error) step.model_response = done->answer->response;
+    return true;
+  });
+}
+
+}  // namespace orrery::cli

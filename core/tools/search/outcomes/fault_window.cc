@@ -1,0 +1,186 @@
+#include "search/outcomes/fault_window.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "base/strings/excerpt.h"
+#include "base/strings/plural.h"
+#include "base/text.h"
+#include "explain/narration/key_and_entry_format.h"
+
+namespace orrery::outcomes {
+namespace {
+
+// How many failpoints near a find are tried in its place.
+constexpr std::size_t kNearFailpoints = 24;
+// How many moments on each side of a find are tried one by one. Long trials get fewer.
+constexpr std::size_t kLongestReach = 80;
+constexpr std::size_t kShortestReach = 2;
+constexpr std::size_t kStepsPerSide = 120'000;
+// If two moments are further apart, a window's edge may lie anywhere among the heartbeats between them.
+constexpr Nanos kSharpEdge = millis(100);
+
+// Where real etcd could be stopped instead of at this moment: between two lines, or else at a failpoint.
+std::vector<FaultMoment> real_moments_near(const Baseline& on, const PlacedFault& found) {
+  std::vector<FaultMoment> out;
+  for (std::size_t line = found.moment.line; line <= on.lines().size() && out.size() < 3; ++line) {
+    if (!on.moments(line).empty()) out.push_back(on.moments(line).front());
+  }
+  std::vector<FaultMoment> points;
+  for (FaultMoment moment : on.moments(found.moment.line)) {
+    if (!moment.failpoint || found.fault.target.member() != moment.next_member) continue;
+    moment.event = moment.failpoint;
+    points.push_back(std::move(moment));
+  }
+  // gofail stops a member at the first pass.
+  const std::size_t own = found.moment.position;
+  std::ranges::stable_sort(points, {}, [&](const FaultMoment& one) {
+    return std::pair(one.event->occurrence > 1,
+                     std::max(one.position, own) - std::min(one.position, own));
+  });
+  points.resize(std::min(points.size(), kNearFailpoints));
+  out.insert(out.end(), points.begin(), points.end());
+  return out;
+}
+
+bool is_as_good(const std::optional<Find>& other, const Find& find) {
+  return other && other->changes.size() <= find.changes.size();
+}
+
+std::string moment_text(const Baseline& on, const FaultMoment& moment) {
+  if (moment.line == on.lines().size()) return "the end of the scenario";
+  const std::string line = excerpt(on.lines()[moment.line].text);
+  return moment.event ? text("\"{}\" in {}", moment.label, line) : text("the start of {}", line);
+}
+
+// How far a window extends on one side of a find.
+struct WindowSide {
+  std::size_t moments = 0;
+  bool has_untried = false;
+};
+
+// `works(n)` tries the moment that is n away from the find, of `count` on this side. Beyond the first `reach`, the
+// distance doubles until a trial fails, and the edge is then found by bisection.
+WindowSide widen(std::size_t count, std::size_t reach, const auto& works) {
+  WindowSide out;
+  std::size_t failed = count + 1;
+  while (out.moments + 1 < failed) {
+    const std::size_t onward = out.moments < reach ? out.moments + 1 : 2 * out.moments;
+    const std::size_t next =
+        failed > count ? std::min(onward, count) : std::midpoint(out.moments, failed);
+    if (works(next)) {
+      out = {next, out.has_untried || next > out.moments + 1};
+    } else {
+      failed = next;
+    }
+  }
+  return out;
+}
+
+// The fault works at `all[first]` and at `all[last]`, but not at their outer neighbors.
+FaultWindow window_between(const Baseline& on, const std::vector<const FaultMoment*>& all,
+                           std::size_t first, std::size_t last) {
+  const bool closes = last + 1 < all.size();
+  const FaultMoment& start = *all[first];
+  const FaultMoment& end = *all[closes ? last + 1 : last];
+  const Nanos width = end.time - start.time.value();
+  const bool is_in_one_line = closes && start.event && start.line == end.line;
+  std::string sentence = text(
+      "It works from {}", is_in_one_line ? text("\"{}\"", start.label) : moment_text(on, start));
+  if (closes) {
+    sentence += " until just before " + moment_text(on, end);
+  } else {
+    sentence += first == last ? " on" : " to " + moment_text(on, end);
+  }
+  // The simulator gives no time to work that needs neither the disk nor the network.
+  if (width == Nanos(0)) {
+    const std::string steps = count_text(end.position - start.position, "step");
+    return {closes ? text("{}, a window of only {}.", sentence, steps) : sentence + ".", width};
+  }
+  std::string_view bound = closes ? "" : "at least ";
+  if (closes && end.time > all[last]->time + kSharpEdge.value()) bound = "up to ";
+  return {text("{}, a window of {}{}.", sentence, bound, narration::time_text(width)), width};
+}
+
+void add_window(Find& find, const FaultStage& stage, const FindCheck& check,
+                const ProgressCallback& progress) {
+  const Baseline& on = *stage.baseline;
+  PlacedFault& found = find.faults.back();
+  std::vector<const FaultMoment*> all;
+  for (std::size_t line = on.first_request(); line <= on.lines().size() && progress.lasts(0, 0);
+       ++line) {
+    for (const FaultMoment& moment : on.moments(line, progress)) {
+      if (!stage.first || moment.position > stage.first->moment.position) all.push_back(&moment);
+    }
+  }
+  const auto at = std::ranges::find_if(all, [&](const FaultMoment* one) {
+    return one->line == found.moment.line && one->position == found.moment.position;
+  });
+  if (at == all.end()) return;
+  const auto works = [&](std::size_t i) {
+    return is_as_good(
+        check.judge({.faults = stage.faults_with(*all[i], found.fault)},
+                    stage.try_at(*all[i], found.fault, check.trial_end(), progress), progress),
+        find);
+  };
+  const auto own = static_cast<std::size_t>(at - all.begin());
+  const std::size_t reach =
+      std::clamp(kStepsPerSide / (find.trial.steps + 1), kShortestReach, kLongestReach);
+  const WindowSide before = widen(own, reach, [&](std::size_t n) { return works(own - n); });
+  const WindowSide after =
+      widen(all.size() - own - 1, reach, [&](std::size_t n) { return works(own + n); });
+  if (!progress.lasts(0, 0)) return;
+  find.window = window_between(on, all, own - before.moments, own + after.moments);
+  if (before.has_untried || after.has_untried)
+    find.window->sentence += " Only some of the moments in between were tried.";
+  // The step that opens the window is the one that matters, and not the last one before the fault.
+  if (const FaultMoment& opening = *all[own - before.moments];
+      opening.event && opening.line == found.moment.line)
+    found.description = describe(found.fault, opening, on.lines());
+}
+
+}  // namespace
+
+std::vector<PlacedFault> FaultStage::faults_with(const FaultMoment& moment,
+                                                 const AddedFault& fault) const {
+  std::vector<PlacedFault> out;
+  if (first) out.push_back(*first);
+  const bool is_below_first = first && moment.line > first->command.line;
+  out.push_back({.fault = fault,
+                 .moment = moment,
+                 .command = {moment.line - (is_below_first ? 1 : 0), anchored(moment, fault)},
+                 .description = describe(fault, moment, baseline->lines())});
+  return out;
+}
+
+FaultTrial FaultStage::try_at(const FaultMoment& moment, const AddedFault& fault,
+                              const TrialEnd& end, const ProgressCallback& progress) const {
+  FaultTrial out = baseline->try_at(moment, fault, end, progress);
+  if (!first || out.results.empty()) return out;
+  const auto added = static_cast<std::ptrdiff_t>(first->command.line);
+  out.results.erase(out.results.begin() + added);
+  out.lines.erase(out.lines.begin() + added);
+  return out;
+}
+
+Find with_window(Find find, const FaultStage& stage, const FindCheck& check,
+                 const ProgressCallback& progress) {
+  const PlacedFault found = find.faults.back();
+  const auto moments = found.moment.event && progress.lasts(0, 0)
+                           ? real_moments_near(*stage.baseline, found)
+                           : std::vector<FaultMoment>();
+  for (const FaultMoment& moment : moments) {
+    if (!progress.lasts(0, 0)) break;
+    if (stage.first && moment.position <= stage.first->moment.position) continue;
+    auto other = check.play_and_judge(stage.faults_with(moment, found.fault), progress);
+    if (!is_as_good(other, find) || other->mechanisms() != find.mechanisms()) continue;
+    if (stage.first && check.play_and_judge({other->faults.back()}, progress)) continue;
+    find = *std::move(other);
+    break;
+  }
+  add_window(find, stage, check, progress);
+  return find;
+}
+
+}  // namespace orrery::outcomes

@@ -1,0 +1,181 @@
+#include "search/outcomes/map_report.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/json_string.h"
+#include "base/strings/plural.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "explain/narration/invariant_text.h"
+#include "explain/narration/key_and_entry_format.h"
+#include "script/language/text/duration.h"
+
+namespace orrery::outcomes {
+namespace {
+
+constexpr std::array kVerdictNames{"untried",      "not-possible", "stuck",     "open",
+                                   "usual",        "late",         "different", "fails",
+                                   "takes-effect", "surprising",   "broken"};
+
+std::string tenths_text(Nanos time) {
+  const std::int64_t tenths = (time.value() + 50'000'000) / 100'000'000;
+  return text("{}.{}", tenths / 10, tenths % 10);
+}
+
+bool has_verdict(const std::vector<MapRow>& rows, CellVerdict verdict) {
+  return std::ranges::any_of(rows, [&](const MapRow& row) {
+    return std::ranges::any_of(row.bands,
+                               [&](const Band& band) { return band.outcome.verdict == verdict; });
+  });
+}
+
+BandEdge edge_at(const FaultMoment& moment, const Baseline& baseline) {
+  return {moment.label, moment.sentence,
+          moment.event ? source_of_step(baseline.player().run().timeline(), moment.position) : "",
+          moment.position};
+}
+
+std::string edge_json(const BandEdge& edge) {
+  return text(R"({{"event":{},"step":{},"source":{}}})", json_string(edge.label), edge.position,
+              json_string(edge.source));
+}
+
+std::string band_json(const Band& band, const MapRow& row, const Baseline& baseline,
+                      std::size_t during) {
+  const BandStory story = story_of(band, baseline, during);
+  std::vector<std::string> lines;
+  for (std::size_t column = band.first; column <= band.last; ++column) {
+    const FaultMoment& moment = baseline.moments(during)[column];
+    lines.push_back(json_string(anchored(moment, row.faults.front())));
+  }
+  return text(
+      R"({{"verdict":"{}","outcome":{},"begins":{},"ends":{},"nanoseconds":{},"lines":[{}]}})",
+      kVerdictNames.at(static_cast<std::size_t>(band.outcome.verdict)),
+      json_string(band.outcome.label), edge_json(story.begins),
+      story.ends ? edge_json(*story.ends) : "null", story.lasts.value(), joined(lines, ","));
+}
+
+}  // namespace
+
+std::string band_label(const Band& band) {
+  if (band.outcome.verdict != CellVerdict::Late) return band.outcome.label;
+  const std::string fastest = tenths_text(band.fastest);
+  const std::string slowest = tenths_text(band.slowest);
+  return text("{} after {} s", band.outcome.label.substr(0, band.outcome.label.rfind(',')),
+              fastest == slowest ? fastest : text("{} to {}", fastest, slowest));
+}
+
+std::string short_band_label(const Band& band) {
+  switch (band.outcome.verdict) {
+    case CellVerdict::Untried:
+    case CellVerdict::Usual: return {};
+    case CellVerdict::NotPossible: return "not possible";
+    case CellVerdict::Stuck: return "stuck";
+    case CellVerdict::Open: return "open";
+    case CellVerdict::Late: return "late";
+    case CellVerdict::Different: return "differs";
+    case CellVerdict::Fails: return "fails";
+    case CellVerdict::TakesEffect: return "takes effect";
+    case CellVerdict::Surprising: return "harm";
+    case CellVerdict::Broken: return "breaks";
+  }
+  return {};
+}
+
+BandStory story_of(const Band& band, const Baseline& baseline, std::size_t during) {
+  const std::vector<FaultMoment>& moments = baseline.moments(during);
+  const FaultMoment& end = moments[std::min(band.last + 1, moments.size() - 1)];
+  BandStory out{.begins = edge_at(moments[band.first], baseline),
+                .ends = {},
+                .lasts = Nanos(end.time.value() - moments[band.first].time.value())};
+  if (band.last + 1 < moments.size()) out.ends = edge_at(end, baseline);
+  return out;
+}
+
+ClosingVerdict verdict_of(OutcomeMap& map, std::size_t subject, std::size_t during) {
+  const Baseline& baseline = map.baseline();
+  const std::vector<MapRow> rows = map.rows(subject, during);
+  ClosingVerdict out = closing_verdict({.purpose = TriedRuns::Purpose::Map,
+                                        .extent = map.tried(during) == map.cells(during)
+                                                      ? TriedRuns::Extent::Whole
+                                                      : TriedRuns::Extent::Unfinished,
+                                        .runs = map.runs(during),
+                                        .has_find = has_verdict(rows, CellVerdict::Broken),
+                                        .has_unsettled_run = has_verdict(rows, CellVerdict::Stuck),
+                                        .ends_unsettled = !baseline.is_judged()});
+  if (out.status != ClosingVerdict::Status::Clear) return out;
+  // What the scenario does by itself matters more than what these faults add.
+  const scenario::LineResult& usual = baseline.unchanged().results[subject];
+  if (!baseline.unchanged().broken.empty()) {
+    out.sentence = text("Even without a fault, the scenario breaks {}.",
+                        narration::invariant_text(baseline.unchanged().broken.front().invariant));
+  } else if (usual.is_bad) {
+    out.sentence = text("Without these faults, it already ends so: {}.", usual.text);
+  } else if (out.is_complete && has_verdict(rows, CellVerdict::Fails) &&
+             has_verdict(rows, CellVerdict::TakesEffect)) {
+    out.sentence += " The client cannot tell the two failures apart.";
+  }
+  return out;
+}
+
+std::string tried_text(OutcomeMap& map, std::size_t during) {
+  std::vector<std::string> faults;
+  for (const FaultChoice& one : map.choices()) {
+    faults.emplace_back(row_of(one.kind).name);
+    if (one.kind != FaultKind::Compact)
+      faults.back() += " for " + script::duration_text(one.duration);
+  }
+  const std::size_t all = map.cells(during);
+  const bool has_fault = std::ranges::any_of(map.baseline().lines(), [](const auto& line) {
+    return line.kind == scenario::UserLine::Kind::Fault ||
+           line.kind == scenario::UserLine::Kind::WaitingFault;
+  });
+  return text("Tried {}{} with one {}fault: {}.",
+              map.tried(during) == all ? "" : text("{} of ", map.tried(during)),
+              count_text(all, "run"), has_fault ? "more " : "", joined(faults, ", "));
+}
+
+std::string map_text(OutcomeMap& map, std::size_t subject, std::size_t during) {
+  const Baseline& baseline = map.baseline();
+  std::string out = text("What could go wrong with `{}`", baseline.lines()[subject].text);
+  if (during != subject)
+    out += text(" if a fault strikes during `{}`", baseline.lines()[during].text);
+  out += "?\n";
+  const std::vector<MapRow> rows = map.rows(subject, during);
+  for (const MapRow& row : rows) {
+    out += row.title + "\n";
+    for (const Band& band : row.bands) {
+      if (row.bands.size() == 1) {
+        out += text("  at any moment: {}\n", band_label(band));
+        continue;
+      }
+      const BandStory story = story_of(band, baseline, during);
+      const std::string source = story.begins.source.empty() ? "" : story.begins.source + ", ";
+      out += text("  from \"{}\" ({}{}): {}\n", story.begins.label, source,
+                  narration::time_text(story.lasts), band_label(band));
+    }
+  }
+  return text("{}{}\n{}\n", out, verdict_of(map, subject, during).sentence,
+              tried_text(map, during));
+}
+
+std::string map_json(OutcomeMap& map, std::size_t subject, std::size_t during) {
+  std::vector<std::string> rows;
+  for (const MapRow& row : map.rows(subject, during)) {
+    std::vector<std::string> bands;
+    bands.reserve(row.bands.size());
+    for (const Band& band : row.bands)
+      bands.push_back(band_json(band, row, map.baseline(), during));
+    rows.push_back(text(R"({{"title":{},"with_fix":{},"bands":[{}]}})", json_string(row.title),
+                        row.is_fixed, joined(bands, ",")));
+  }
+  return text(
+      R"({{"line":{},"during":{},"faults":"{}","tried":{},"cells":{},"steps":{},"rows":[{}],)"
+      R"("verdict":"{}"}})"
+      "\n",
+      subject + 1, during + 1, to_text(map.choices()), map.tried(during), map.cells(during),
+      map.steps(), joined(rows, ","), to_text(verdict_of(map, subject, during).status));
+}
+
+}  // namespace orrery::outcomes

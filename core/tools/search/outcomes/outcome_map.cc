@@ -1,0 +1,299 @@
+#include "search/outcomes/outcome_map.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "explain/narration/invariant_text.h"
+#include "explain/result/result_comparison.h"
+#include "script/language/text/duration.h"
+#include "search/outcomes/map_report.h"
+
+namespace orrery::outcomes {
+namespace {
+
+using ClientKind = result::ClientResult::Kind;
+
+// A wider sheet is filled in several passes, so that its whole width shows early.
+constexpr std::size_t kColumnsInOnePass = 200;
+
+LineOutcome failure_outcome(const result::ClientResult& result) {
+  switch (result.effect) {
+    case trace::WriteEffect::None: return {CellVerdict::Fails, "fails"};
+    case trace::WriteEffect::Never: return {CellVerdict::Fails, "fails, with no effect"};
+    case trace::WriteEffect::Taken: return {CellVerdict::TakesEffect, "fails, but takes effect"};
+    case trace::WriteEffect::Possible:
+      return {CellVerdict::Open, "fails, and may still take effect"};
+  }
+  return {};
+}
+
+LineOutcome client_outcome(const scenario::LineResult& now, const scenario::LineResult& usual) {
+  const result::ClientResult& client = now.client;
+  if (client.kind == ClientKind::None && now.is_bad) return {CellVerdict::Open, "cannot run"};
+  if (client.kind == ClientKind::Failed) return failure_outcome(client);
+  if (client.kind == ClientKind::Waiting) return {CellVerdict::Open, client.text};
+  if (client.is_bad()) return {CellVerdict::Surprising, to_text(client)};
+  const result::ResultChange change = compare(usual, now);
+  if (change == result::ResultChange::Different) return {CellVerdict::Different, now.text};
+  return change == result::ResultChange::Later
+             ? LineOutcome{CellVerdict::Late, now.text + ", but late"}
+             : LineOutcome{CellVerdict::Usual, now.text};
+}
+
+// A fault that can end, as opposed to a repair or a change of the cluster such as `join`.
+bool is_harmful(const scenario::UserLine& line) {
+  if (line.kind == scenario::UserLine::Kind::WaitingFault) return true;
+  if (line.kind != scenario::UserLine::Kind::Fault) return false;
+  const auto command = command_of(line);
+  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+  return plain != nullptr && script::find_fault_row(*plain) != nullptr;
+}
+
+std::vector<scenario::LineResult> results_without_faults(const Baseline& baseline) {
+  std::vector<scenario::LineResult> out = baseline.unchanged().results;
+  scenario::UserLines lines = baseline.lines();
+  if (std::ranges::none_of(lines, is_harmful)) return out;
+  for (scenario::UserLine& line : lines) {
+    if (is_harmful(line)) line.kind = scenario::UserLine::Kind::Comment;
+  }
+  const auto faultless = Baseline::play(baseline.config(), std::move(lines), {}, {});
+  for (std::size_t i = 0; faultless && i < out.size(); ++i) {
+    // A line may depend on a fault, as `move-leader` to the old leader does.
+    if (!faultless->unchanged().results[i].is_bad) out[i] = faultless->unchanged().results[i];
+  }
+  return out;
+}
+
+// What applies to every line of the trial, if anything does.
+std::optional<LineOutcome> trial_outcome(const FaultTrial& trial) {
+  if (trial.state == FaultTrial::State::NotPossible)
+    return LineOutcome{CellVerdict::NotPossible, "the fault is not possible"};
+  if (!trial.broken.empty()) {
+    return LineOutcome{CellVerdict::Broken,
+                       "breaks " + narration::invariant_text(trial.broken.front().invariant)};
+  }
+  if (trial.state == FaultTrial::State::Stuck)
+    return LineOutcome{CellVerdict::Stuck, "the cluster does not settle"};
+  return std::nullopt;
+}
+
+// The column that a row tries as its n-th.
+std::size_t column_at(std::size_t n, std::size_t columns) {
+  const std::size_t passes = columns / kColumnsInOnePass + 1;
+  for (std::size_t pass = 0;; ++pass) {
+    const std::size_t in_pass = (columns - pass + passes - 1) / passes;
+    if (n < in_pass) return pass + n * passes;
+    n -= in_pass;
+  }
+}
+
+struct FoldedRow {
+  std::vector<std::string> targets;
+  std::vector<std::string> verbs;
+  MapRow row;
+};
+
+bool agree(const MapRow& a, const MapRow& b) {
+  const auto is_same = [](const Band& x, const Band& y) {
+    return x.last == y.last && x.outcome == y.outcome && band_label(x) == band_label(y) &&
+           x.outcome.verdict != CellVerdict::Untried;
+  };
+  return !a.is_fixed && !b.is_fixed && std::ranges::equal(a.bands, b.bands, is_same);
+}
+
+// Joins the rows that agree and have the same value of `kept`.
+void fold_rows(std::vector<FoldedRow>& rows, std::vector<std::string> FoldedRow::* kept,
+               std::vector<std::string> FoldedRow::* joined_part) {
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    for (std::size_t j = rows.size() - 1; j > i; --j) {
+      const bool has_twin = j + 1 < rows.size() && rows[j + 1].row.is_fixed;
+      if (has_twin || rows[i].*kept != rows[j].*kept || !agree(rows[i].row, rows[j].row)) continue;
+      std::vector<std::string>& part = rows[i].*joined_part;
+      part.insert(part.begin() + 1, (rows[j].*joined_part).begin(), (rows[j].*joined_part).end());
+      std::ranges::copy(rows[j].row.faults, std::back_inserter(rows[i].row.faults));
+      rows.erase(rows.begin() + static_cast<std::ptrdiff_t>(j));
+    }
+  }
+}
+
+std::string either_of(const std::vector<std::string>& parts) {
+  std::string out = parts.front();
+  for (std::size_t i = 1; i < parts.size(); ++i)
+    out += (i + 1 == parts.size() ? " or " : ", ") + parts[i];
+  return out;
+}
+
+}  // namespace
+
+LineOutcome outcome_in(const FaultTrial& trial, std::size_t line,
+                       const scenario::LineResult& usual) {
+  const std::optional<LineOutcome> whole = trial_outcome(trial);
+  if (trial.results.empty()) return whole.value_or(LineOutcome());
+  LineOutcome own = client_outcome(trial.results[line], usual);
+  if (!whole) return own;
+  const ClientKind kind = trial.results[line].client.kind;
+  const bool shows_breach = kind == ClientKind::MissedEvent || kind == ClientKind::RepeatedEvent ||
+                            kind == ClientKind::Stale;
+  return whole->verdict == CellVerdict::Broken && shows_breach
+             ? LineOutcome{CellVerdict::Broken, own.label}
+             : *whole;
+}
+
+std::size_t request_near(const scenario::UserLines& lines, std::size_t line) {
+  const auto is_request = [&](std::size_t i) {
+    return lines[i].kind == scenario::UserLine::Kind::Request && lines[i].end > lines[i].begin;
+  };
+  for (std::size_t i = std::min(line, lines.size() - 1); i > 0; --i) {
+    if (is_request(i)) return i;
+  }
+  for (std::size_t i = line; i < lines.size(); ++i) {
+    if (is_request(i)) return i;
+  }
+  return 0;
+}
+
+OutcomeMap::OutcomeMap(Baseline baseline, std::vector<FaultChoice> choices)
+    : baseline_(std::move(baseline)),
+      choices_(std::move(choices)),
+      usual_(results_without_faults(baseline_)),
+      changed_during_(baseline_.lines().size()) {}
+
+OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
+  if (const auto known = sheets_.find(during); known != sheets_.end()) return known->second;
+  Sheet& out = sheets_[during];
+  const std::size_t columns = baseline_.moments(during).size();
+  const sim::World& world = baseline_.world_before(during + 1);
+  for (const FaultChoice& choice : choices_) {
+    for (FaultTarget& target : targets_of(choice.kind, world)) {
+      out.rows.push_back(
+          {.fault = {choice, std::move(target)}, .cells = std::vector<Cell>(columns)});
+    }
+  }
+  // A member's rows stand together.
+  std::ranges::stable_sort(out.rows, {}, [](const Row& row) {
+    const std::uint32_t member = row.fault.target.member();
+    return member == 0 ? UINT32_MAX : member;
+  });
+  return out;
+}
+
+std::size_t OutcomeMap::cells(std::size_t during) {
+  return sheet(during).rows.size() * baseline_.moments(during).size();
+}
+
+std::uint32_t OutcomeMap::interned(const LineOutcome& outcome) {
+  const auto [known, is_new] = outcome_numbers_.emplace(outcome, outcomes_.size());
+  if (is_new) outcomes_.push_back(outcome);
+  return known->second;
+}
+
+OutcomeMap::Cell OutcomeMap::cell_of(const FaultTrial& trial, bool is_fixed, std::size_t during) {
+  const std::optional<LineOutcome> whole = trial_outcome(trial);
+  Cell out{.verdict = whole ? whole->verdict : CellVerdict::Usual,
+           .outcome = whole ? interned(*whole) : 0};
+  for (std::size_t line = 0; line < trial.results.size(); ++line) {
+    if (baseline_.lines()[line].kind != scenario::UserLine::Kind::Request) continue;
+    const LineOutcome outcome = outcome_in(trial, line, usual_[line]);
+    if (!is_fixed && compare(baseline_.unchanged().results[line], trial.results[line]) ==
+                         result::ResultChange::Different)
+      changed_during_[line] = std::max(changed_during_[line], during);
+    if (outcome == whole.value_or(client_outcome(usual_[line], usual_[line]))) continue;
+    out.changes.push_back(
+        {static_cast<std::uint32_t>(line), interned(outcome), trial.results[line].client.latency});
+  }
+  return out;
+}
+
+void OutcomeMap::note_breach(const FaultTrial& trial, std::size_t during) {
+  if (breach_) return;
+  breach_ = {during, request_near(baseline_.lines(), during), trial.broken.front()};
+  for (std::size_t line = 0; line < trial.results.size(); ++line) {
+    const LineOutcome outcome = outcome_in(trial, line, usual_[line]);
+    if (outcome.verdict == CellVerdict::Broken && outcome != trial_outcome(trial))
+      breach_->subject = line;
+  }
+}
+
+bool OutcomeMap::has_fix(const ProgressCallback& progress) {
+  if (fixed_) return true;
+  sim::WorldConfig config = baseline_.config();
+  config.bugs.clear();
+  config.omitted_rules.clear();
+  if (config == baseline_.config()) return false;
+  if (auto fixed = Baseline::play(config, baseline_.lines(), {}, progress))
+    fixed_ = *std::move(fixed);
+  return fixed_.has_value();
+}
+
+bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
+  Sheet& own = sheet(during);
+  const std::vector<FaultMoment>& moments = baseline_.moments(during);
+  const auto row = std::ranges::min_element(own.rows, {}, &Row::tried);
+  if (row == own.rows.end() || row->tried == moments.size()) return false;
+  const std::size_t column = column_at(row->tried, moments.size());
+  const FaultMoment& moment = moments[column];
+  // With the fix, the same event may fall on another step.
+  const AddedCommand by_event{during, anchored(moment, row->fault)};
+  const FaultTrial trial = row->is_fixed ? fixed_->try_with({&by_event, 1}, {}, progress)
+                                         : baseline_.try_at(moment, row->fault, {}, progress);
+  if (trial.state == FaultTrial::State::Stopped) return false;
+  steps_ += trial.steps;
+  row->cells[column] = cell_of(trial, row->is_fixed, during);
+  ++row->tried;
+  ++own.tried;
+  if (trial.state != FaultTrial::State::NotPossible) ++own.runs;
+  if (trial.broken.empty() || row->is_fixed) return true;
+  note_breach(trial, during);
+  if (std::exchange(row->has_fixed_twin, true) || !has_fix(progress)) return true;
+  own.rows.insert(
+      row + 1, {.fault = row->fault, .is_fixed = true, .cells = std::vector<Cell>(moments.size())});
+  return true;
+}
+
+std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) const {
+  const LineOutcome usual = client_outcome(usual_[subject], usual_[subject]);
+  std::vector<Band> out;
+  for (std::size_t column = 0; column < row.cells.size(); ++column) {
+    const Cell& cell = row.cells[column];
+    const auto change = std::ranges::find(cell.changes, subject, &Change::line);
+    const bool is_changed = change != cell.changes.end();
+    const LineOutcome& other = outcomes_[is_changed ? change->outcome : cell.outcome];
+    const LineOutcome& outcome = !is_changed && cell.verdict == CellVerdict::Usual ? usual : other;
+    const Nanos latency = is_changed ? change->latency : Nanos(0);
+    if (out.empty() || out.back().outcome != outcome)
+      out.push_back({column, column, outcome, latency, latency});
+    out.back().last = column;
+    out.back().fastest = std::min(out.back().fastest, latency);
+    out.back().slowest = std::max(out.back().slowest, latency);
+  }
+  return out;
+}
+
+std::vector<MapRow> OutcomeMap::rows(std::size_t subject, std::size_t during) {
+  const std::vector<FaultMoment>& moments = baseline_.moments(during);
+  if (moments.empty()) return {};
+  const FaultTarget leader{server::member_address(moments.front().leader)};
+  std::vector<FoldedRow> folded;
+  for (const Row& row : sheet(during).rows) {
+    const FaultChoice& choice = row.fault.choice;
+    std::string target = words_of(row.fault.target);
+    if (row.fault.target == leader && leader.member() != 0 && baseline_.config().members > 1)
+      target += " (leader)";
+    std::string verb(row_of(choice.kind).verb);
+    if (std::ranges::count(choices_, choice.kind, &FaultChoice::kind) > 1)
+      verb += " for " + script::duration_text(choice.duration);
+    folded.push_back({{target}, {verb}, {{}, {row.fault}, row.is_fixed, bands_of(row, subject)}});
+  }
+  fold_rows(folded, &FoldedRow::targets, &FoldedRow::verbs);
+  fold_rows(folded, &FoldedRow::verbs, &FoldedRow::targets);
+  std::vector<MapRow> out;
+  for (FoldedRow& one : folded) {
+    one.row.title = one.row.is_fixed ? "the same, with the fix"
+                                     : either_of(one.targets) + " " + either_of(one.verbs);
+    out.push_back(std::move(one.row));
+  }
+  return out;
+}
+
+}  // namespace orrery::outcomes

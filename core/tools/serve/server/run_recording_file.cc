@@ -1,0 +1,50 @@
+#include "serve/server/run_recording_file.h"
+
+#include <cerrno>
+#include <fcntl.h>
+
+#include "base/text.h"
+#include "platform/system_calls.h"
+
+namespace orrery::net {
+
+namespace {
+
+constexpr int kMaxRecords = 10'000;  // beside each other
+
+// The file contains keys, values and tokens.
+constexpr mode_t kOwnerOnly = 0600;
+
+// "runs/a-2.orrery" of "runs/a.orrery"
+std::string numbered(const std::string& path, int number) {
+  if (number == 1) return path;
+  const std::size_t name = path.rfind('/') + 1;
+  const std::size_t dot = path.rfind('.');
+  const std::size_t at = dot == std::string::npos || dot <= name ? path.size() : dot;
+  return text("{}-{}{}", path.substr(0, at), number, path.substr(at));
+}
+
+}  // namespace
+
+Result<std::unique_ptr<RecordFile>> RecordFile::open(const std::string& path) {
+  for (int number = 1; number <= kMaxRecords; ++number) {
+    std::string name = numbered(path, number);
+    const int descriptor =
+        ::open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, kOwnerOnly);
+    if (descriptor >= 0) {
+      return std::unique_ptr<RecordFile>(new RecordFile(std::move(name), descriptor));
+    }
+    if (errno != EEXIST) return platform::failed("create the recording", name);
+  }
+  return fail(Errc::Io, text("cannot create the recording {}: that name and its numbered variants "
+                             "up to {} are all in use",
+                             path, kMaxRecords));
+}
+
+Result<void> RecordFile::write(std::string_view bytes) {
+  if (!platform::write_all(descriptor_.number(), bytes))
+    return platform::failed("write the recording", path_);
+  return {};
+}
+
+}  // namespace orrery::net

@@ -3,7 +3,7 @@
 #include <string_view>
 #include <utility>
 
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 #include "sim/fault_repairs.h"
 
 namespace orrery::sim {

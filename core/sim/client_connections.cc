@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "server/lanes/watch/stream_lanes.h"
+#include "server/watches/stream_lanes.h"
 #include "sim/client/old_client.h"
 #include "sim/world.h"
 

@@ -11,8 +11,8 @@
 #include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "base/strong_types.h"
-#include "server/injected_faults.h"
-#include "server/packet.h"
+#include "server/simulator/injected_faults.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::sim {
 

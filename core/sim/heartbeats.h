@@ -2,7 +2,7 @@
 #pragma once
 
 #include "proto/raftpb.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::sim {
 

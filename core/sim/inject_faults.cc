@@ -5,7 +5,7 @@
 #include "base/overloaded.h"
 #include "base/switches/corrections.h"
 #include "base/text.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/waiting_proposals.h"
 #include "sim/world.h"

@@ -12,7 +12,7 @@
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 #include "base/strong_types.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 #include "sim/action.h"
 
 namespace orrery::sim {

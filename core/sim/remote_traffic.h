@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/containers/copy_on_write.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::sim {
 

@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "server/client_disconnect.h"
+#include "server/calls/client_disconnect.h"
 #include "sim/client_connections.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/merged_cluster.h"

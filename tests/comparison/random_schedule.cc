@@ -5,7 +5,7 @@
 #include <numeric>
 
 #include "compat/safety_rule_table.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 
 namespace orrery::comparison {
 

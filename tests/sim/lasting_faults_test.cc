@@ -6,7 +6,7 @@
 
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/invariants/world_checks.h"

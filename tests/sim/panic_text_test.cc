@@ -12,7 +12,7 @@
 #include "datadir/entry_payload.h"
 #include "datadir/v2_store.h"
 #include "mvcc/revision.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 #include "sim/external_node_interface.h"
 #include "sim/world.h"
 

@@ -165,7 +165,7 @@ TEST(Why, ExplainsThatAProposalWaitsBecauseNoLeaderIsKnown) {
 
   const Records why = explain_handler(world, 1, server::HandlerLane::Phase::Propose);
 
-  expect_decided(why, "a leader is known", false, "core/cluster/server/lanes/handler/write_call.cc",
+  expect_decided(why, "a leader is known", false, "core/cluster/server/writes/write_call.cc",
                  "raft.term()");
 }
 
@@ -213,7 +213,7 @@ TEST(Why, ExplainsThatAnEntryAtOrBelowTheConsistentIndexIsSkipped) {
   const Records why = world.explain(RunLane{1, {server::LaneKind::Apply, 0, 0}}).guards;
 
   expect_decided(why, "the entry is newer than the consistent index", false,
-                 "core/cluster/server/lanes/apply_lane.cc", "memory.consistent");
+                 "core/cluster/server/writes/apply_lane.cc", "memory.consistent");
 }
 
 TEST(Why, ExplainsThatTheBackendDoesNotCommitBecauseNoChangesArePending) {
@@ -222,7 +222,7 @@ TEST(Why, ExplainsThatTheBackendDoesNotCommitBecauseNoChangesArePending) {
       world, [](const World& w) { return w.member(1).running().backend.pending() == 0; }));
 
   expect_decided(reasons(world, "n1 commit"), "changes are pending in the batch", false,
-                 "core/cluster/server/lanes/backend_commit.cc", "pending");
+                 "core/cluster/server/writes/backend_commit.cc", "pending");
 }
 
 TEST(Why, ExplainsThatApplyWaitsForTheBatchTxLock) {
@@ -237,7 +237,7 @@ TEST(Why, ExplainsThatApplyWaitsForTheBatchTxLock) {
   }));
 
   expect_decided(reasons(world, "n1 apply"), "the batch tx lock is free", false,
-                 "core/cluster/server/locks.cc", "lock.owner");
+                 "core/cluster/server/simulator/locks.cc", "lock.owner");
 }
 
 TEST(Why, ExplainsThatAReadIsRejectedBecauseItsRevisionIsCompacted) {
@@ -273,7 +273,7 @@ TEST(Why, ExplainsThatALinearizableReadWaitsUntilItsReadIndexIsApplied) {
 
   expect_decided(reasons(world, text("n{} read", follower)),
                  "the applied index has reached the read index", false,
-                 "core/cluster/server/lanes/read_lane.cc", "read_index");
+                 "core/cluster/server/reads/read_lane.cc", "read_index");
 }
 
 TEST(Why, ExplainingAnActionLeavesTheSimulationStateUnchanged) {

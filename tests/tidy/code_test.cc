@@ -232,7 +232,7 @@ TEST(SourceRules, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
 std::string whole_of(const std::string& folder) {
   if (folder.ends_with("/support")) return folder.substr(0, folder.rfind('/'));
   if (folder == "core/debugger/script/console/debugger") return "core/debugger/script/console";
-  return folder.starts_with("core/cluster/server/lanes") ? "core/cluster/server" : folder;
+  return folder.starts_with("core/cluster/server/") ? "core/cluster/server" : folder;
 }
 
 // The folders that each folder's files include, from the top of the checkout.

@@ -168,7 +168,7 @@ constexpr auto kSections = std::to_array<Section>({
      "These matter when you compare a script's run with the same faults on real etcd.",
      "^core/cluster/disk/|^core/sim/(action|event_queue|waiting)|"
      "^\\S*(fault|failpoint)|crash_points|cluster_calls|lease_calls|"
-     "server/(locks|client_port|bootstrap|restart|start_checks|http2)\\.|"
+     "server/\\w+/(locks|client_port|bootstrap|restart|start_checks|http2)\\.|"
      "shutdown\\.cc: etcd can take|snapshot_receive|v2watch|commands/reconcile|[Ww]ithout --exact"},
     {"## Logs, metrics and health checks",
      "^core/tools/serve/api/"

@@ -9,7 +9,7 @@
 //
 // A simple token looks like "kXbRfwQaZpLmTnVc.42". The letters make it hard to guess. The index is that of the login's
 // entry: a member that has not applied entry 42 yet knows that it must wait, and not call the token invalid
-// (token_can_be_known, in server/lanes/handler_lane.cc).
+// (token_can_be_known, in server/calls/handler_lane.cc).
 //
 //   from: etcd server/auth/simple_token.go, jwt.go; RFC 7519 (HS256)
 #pragma once

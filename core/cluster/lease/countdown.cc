@@ -48,7 +48,7 @@ void Lessor::unqueue(LeaseId id, Lease& lease) {
 // ---- Renewal
 //
 // Between the two halves, the server makes sure that the lease has not expired (rule 3), and may have to wait for a
-// checkpoint to be cleared. server/lanes/handler/lease_renewal.cc has the whole procedure. With checkpoints on, the
+// checkpoint to be cleared. server/leases/lease_renewal.cc has the whole procedure. With checkpoints on, the
 // second half forgets the lease's checkpoint, so that the countdown restarts from the whole TTL.
 
 Result<void> Lessor::begin_renew(LeaseId id) const {

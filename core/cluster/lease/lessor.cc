@@ -91,7 +91,7 @@ void Lessor::erase(Backend& backend, LeaseId id) {
 //
 // A lease's record has no expiry, since a restarted member is a follower, and restarts all countdowns if it ever leads.
 // It has no keys either. Each key's own record names its lease, so the server attaches the keys again while it reads
-// those (server/recover.cc).
+// those (server/startup/recover.cc).
 
 void Lessor::write_row(Backend& backend, LeaseId id, const Lease& lease) const {
   const rpc::LeaseRow row{.id = id, .ttl = lease.ttl, .remaining_ttl = lease.remaining};

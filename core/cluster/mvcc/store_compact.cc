@@ -84,7 +84,7 @@ CompactionBatch Store::compact_batch(Backend& backend, CompactionJob& job, std::
 // ---- All three stages
 
 // A whole compaction, without pauses. A member spreads the same calls over time, and commits the backend between them
-// (server/lanes/maintenance/compact_lane.h).
+// (server/maintenance/compact_lane.h).
 Result<Store::Applied> Store::apply_compaction(Backend& backend,
                                                const rpc::CompactionRequest& request) {
   Result<CompactionJob> job = schedule_compaction(backend, request.revision);

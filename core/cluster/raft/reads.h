@@ -6,7 +6,7 @@
 // 1. The leader has committed an entry of its own term. Until then it has all committed entries, but does not know
 //    which they are.
 // 2. It is still the leader, which a majority confirms by answering a heartbeat that was sent after the read arrived.
-// 3. The member that serves the read has applied the log up to that index (server/lanes/read_lane.h).
+// 3. The member that serves the read has applied the log up to that index (server/reads/read_lane.h).
 //
 // Example: n1 leads three members and has committed entry 7. A client reads at n2, which has applied entry 6.
 //

@@ -7,7 +7,7 @@
 // - A member that forgot an acknowledged entry would leave a committed entry on less than a majority.
 // The commit index needs no fsync, because the leader tells it again.
 //
-// The server's loop (server/lanes/raft_lane.h) comes down to this:
+// The server's loop (server/writes/raft_lane.h) comes down to this:
 //
 //   while raft.has_ready():
 //     ready = raft.take_ready()

@@ -1,25 +1,26 @@
 # Start reading at member.h.
 orrery_library(server
   SOURCES
-    alarms.cc bootstrap.cc bugs.cc client_disconnect.cc client_port.cc cluster_plan.cc consistent_index.cc
-    crash_points.cc dispatch.cc
-    failpoint_terms.cc failpoints.cc http2.cc lane.cc locks.cc member.cc membership.cc packet.cc receive.cc recover.cc
-    peer_urls.cc restart.cc select_choice.cc server_flags.cc shutdown.cc start_checks.cc zombie_members.cc
-    lanes/apply_lane.cc lanes/backend_commit.cc lanes/raft_lane_detours.cc lanes/backend_defrag.cc
-    lanes/handler_lane.cc lanes/node_lane.cc lanes/raft_lane.cc lanes/read_lane.cc lanes/snapshot_install.cc
-    lanes/apply/apply_auth.cc lanes/apply/apply_checks.cc lanes/apply/apply_compaction.cc
-    lanes/apply/apply_conf_change.cc lanes/apply/apply_leases.cc lanes/apply/apply_plan.cc lanes/apply/apply_other.cc
-    lanes/apply/apply_services.cc lanes/apply/apply_snapshots.cc lanes/apply/apply_trace.cc
-    lanes/handler/auth_calls.cc lanes/handler/cluster_calls.cc lanes/handler/forwarding.cc
-    lanes/handler/lease_calls.cc lanes/handler/lease_renewal.cc lanes/handler/maintenance_calls.cc
-    lanes/handler/own_calls.cc lanes/handler/request_checks.cc lanes/handler/serve_read.cc
-    lanes/handler/wait_applied.cc lanes/handler/snapshot_call.cc lanes/handler/timeouts.cc
-    lanes/maintenance/compact_lane.cc lanes/maintenance/compactor_lane.cc lanes/maintenance/corruption_lane.cc
-    lanes/maintenance/lease_lane.cc lanes/maintenance/token_lane.cc lanes/maintenance/versions_lane.cc
-    lanes/snapshots/purge_lane.cc lanes/snapshots/snapshot_lane.cc lanes/snapshots/snapshot_receive.cc
-    lanes/snapshots/snapshot_send.cc
-    lanes/watch/stream_lanes.cc lanes/watch/sync_lane.cc lanes/watch/transport_lane.cc lanes/watch/v2_watch.cc
-    lanes/watch/victim_lane.cc
-    lanes/handler/write_call.cc lanes/handler/held_read.cc lanes/handler/leadership_check.cc
-    lanes/handler/renewal_admission.cc lanes/auth_by_release.cc stop_reason.cc
+    consistent_index.cc member.cc receive.cc
+    calls/client_disconnect.cc calls/client_port.cc calls/forwarding.cc calls/handler_lane.cc calls/own_calls.cc
+    calls/request_checks.cc calls/timeouts.cc calls/wait_applied.cc
+    writes/apply_checks.cc writes/apply_lane.cc writes/apply_other.cc writes/apply_plan.cc writes/apply_services.cc
+    writes/apply_trace.cc writes/backend_commit.cc writes/node_lane.cc writes/raft_lane.cc writes/raft_lane_detours.cc
+    writes/write_call.cc
+    reads/held_read.cc reads/read_lane.cc reads/serve_read.cc
+    watches/http2.cc watches/stream_lanes.cc watches/sync_lane.cc watches/transport_lane.cc watches/v2_watch.cc
+    watches/victim_lane.cc
+    leases/apply_leases.cc leases/leadership_check.cc leases/lease_calls.cc leases/lease_lane.cc
+    leases/lease_renewal.cc leases/renewal_admission.cc
+    auth/apply_auth.cc auth/auth_by_release.cc auth/auth_calls.cc auth/token_lane.cc
+    membership/apply_conf_change.cc membership/cluster_calls.cc membership/membership.cc membership/peer_urls.cc
+    membership/versions_lane.cc membership/zombie_members.cc
+    snapshots/apply_snapshots.cc snapshots/purge_lane.cc snapshots/snapshot_call.cc snapshots/snapshot_install.cc
+    snapshots/snapshot_lane.cc snapshots/snapshot_receive.cc snapshots/snapshot_send.cc
+    maintenance/alarms.cc maintenance/apply_compaction.cc maintenance/backend_defrag.cc maintenance/compact_lane.cc
+    maintenance/compactor_lane.cc maintenance/corruption_lane.cc maintenance/maintenance_calls.cc
+    startup/bootstrap.cc startup/cluster_plan.cc startup/recover.cc startup/restart.cc startup/server_flags.cc
+    startup/shutdown.cc startup/start_checks.cc startup/stop_reason.cc
+    simulator/bugs.cc simulator/crash_points.cc simulator/dispatch.cc simulator/failpoint_terms.cc
+    simulator/failpoints.cc simulator/lane.cc simulator/locks.cc simulator/packet.cc simulator/select_choice.cc
   USES base proto raft disk wal backend mvcc datadir watch lease auth v2watch compat)

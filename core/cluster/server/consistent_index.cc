@@ -3,8 +3,8 @@
 #include "base/big_endian.h"
 #include "base/safety_rules.h"
 #include "base/switches/bug_scope.h"
-#include "server/bugs.h"
 #include "server/context.h"
+#include "server/simulator/bugs.h"
 
 namespace orrery::server {
 

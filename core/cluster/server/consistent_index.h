@@ -15,7 +15,7 @@
 // In the last two rows the member silently diverges from the others, and Raft cannot notice, because the logs still
 // match. Two things prevent them. For an entry with changes, the apply lane advances the index under the batch tx lock,
 // and keeps that lock until the changes are made, so no commit can fall between the two. And since etcd 3.5, every
-// commit begins by putting the index into the batch (lanes/backend_commit.cc), so no change can leave without it.
+// commit begins by putting the index into the batch (writes/backend_commit.cc), so no change can leave without it.
 //
 //   from: etcd server/etcdserver/cindex/cindex.go
 #pragma once
@@ -26,7 +26,7 @@
 #include "base/strong_types.h"
 #include "proto/raftpb.h"
 #include "proto/rpc/rpc.h"
-#include "server/lane.h"
+#include "server/simulator/lane.h"
 
 namespace orrery::server {
 

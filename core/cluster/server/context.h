@@ -13,9 +13,9 @@
 #include "compat/release.h"
 #include "compat/release_behavior.h"
 #include "datadir/paths.h"
-#include "server/effects.h"
-#include "server/lanes/watch/transport_lane.h"
 #include "server/member.h"
+#include "server/simulator/effects.h"
+#include "server/watches/transport_lane.h"
 
 namespace orrery::server {
 

@@ -32,9 +32,9 @@
 // entry that it already has.
 //
 // The declarations below can wait. Read lane.h next, and then follow a request:
-// - A put: lanes/handler/write_call.cc, lanes/raft_lane.h and .cc, lanes/apply_lane.h and .cc,
-//   lanes/apply/apply_plan.cc, consistent_index.h.
-// - A linearizable read: lanes/read_lane.h and .cc, lanes/handler/serve_read.cc.
+// - A put: writes/write_call.cc, writes/raft_lane.h and .cc, writes/apply_lane.h and .cc,
+//   writes/apply_plan.cc, consistent_index.h.
+// - A linearizable read: reads/read_lane.h and .cc, reads/serve_read.cc.
 // - A restart: restart.cc, recover.cc.
 // volatile_state.h lists all that a member has in memory, and locks.h its locks. The rest can wait.
 //
@@ -63,12 +63,12 @@
 #include "compat/legacy/panic_text.h"
 #include "compat/release_behavior.h"
 #include "disk/disk.h"
-#include "server/cluster_plan.h"
-#include "server/effects.h"
-#include "server/external_node_state.h"
-#include "server/injected_faults.h"
-#include "server/lane.h"
-#include "server/select_choice.h"
+#include "server/simulator/effects.h"
+#include "server/simulator/external_node_state.h"
+#include "server/simulator/injected_faults.h"
+#include "server/simulator/lane.h"
+#include "server/simulator/select_choice.h"
+#include "server/startup/cluster_plan.h"
 #include "server/volatile_state.h"
 
 namespace orrery::server {
@@ -245,7 +245,7 @@ Result<disk::Disk> close(Member member, const Settings& settings);
 // Stops the member, and gives it another disk and the identity in `plan`.
 void install(Member& member, disk::Disk disk, ClusterPlan plan);
 
-// -- lanes/snapshots/snapshot_send.cc
+// -- snapshots/snapshot_send.cc
 
 // Tells Raft that a packet to a peer could not be sent.
 void peer_unreachable(Effects& effects, Member& member, const Packet& packet);

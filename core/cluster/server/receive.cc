@@ -4,10 +4,10 @@
 //   from: etcd server/etcdserver/server.go (Process), v3_server.go
 #include <utility>
 
-#include "server/client_disconnect.h"
+#include "server/calls/client_disconnect.h"
 #include "server/context.h"
-#include "server/failpoints.h"
-#include "server/lanes/watch/v2_watch.h"
+#include "server/simulator/failpoints.h"
+#include "server/watches/v2_watch.h"
 
 namespace orrery::server {
 namespace {

@@ -72,7 +72,7 @@ bool WatchStore::has_event(StreamId stream) const {
 
 // ---- Notifying the synced watchers
 //
-// Every write ends like this, in apply_loop (server/lanes/apply_lane.cc):
+// Every write ends like this, in apply_loop (server/writes/apply_lane.cc):
 //
 //   lock the watch mutex
 //   find the synced watchers of the changed keys                             begin_notify
@@ -156,7 +156,7 @@ SendKind WatchStore::deliver(WatcherKey who, const Watcher& watcher, const Event
 
 // ---- Catching up the unsynced watchers
 //
-// sync_watchers_loop (server/lanes/watch/sync_lane.cc) runs a round every 100 ms:
+// sync_watchers_loop (server/watches/sync_lane.cc) runs a round every 100 ms:
 //
 //   lock the watch mutex
 //   choose up to 512 unsynced watchers                                       choose_unsynced
@@ -251,7 +251,7 @@ void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revis
 
 // ---- Retrying the victims
 //
-// sync_victims_loop (server/lanes/watch/victim_lane.cc) runs a round every 10 ms:
+// sync_victims_loop (server/watches/victim_lane.cc) runs a round every 10 ms:
 //
 //   under the mutex, take all batches of victims out of the store            take_victims
 //   for each batch:

@@ -5,7 +5,7 @@
 //                     +--> store --> event channel -+
 //
 // Everything that the client gets is a response. One that says "created" or "canceled" to a request is an answer.
-// As in the store, the loops are cut into atomic steps (server/lanes/watch/stream_lanes.cc). Whole, they read:
+// As in the store, the loops are cut into atomic steps (server/watches/stream_lanes.cc). Whole, they read:
 //
 //   the receive loop, forever:
 //     read a request, and create or cancel a watcher, or ask for progress    on_request

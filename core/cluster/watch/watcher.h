@@ -52,7 +52,7 @@
 // clients watch again elsewhere, from the revision after the last one that they have heard of.
 //
 // Read on in channel.h, and then in store.h and store.cc, which do all of the above. group.h finds the watchers of a
-// key, and stream.h talks to the client. server/lanes/watch runs the loops. You can skip support/, which has containers
+// key, and stream.h talks to the client. server/watches runs the loops. You can skip support/, which has containers
 // that are tuned for speed, and code for the debugger.
 //
 // This code runs in a simulator, under a debugger that explains each step. That leaves four marks in it:

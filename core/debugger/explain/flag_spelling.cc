@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "compat/release.h"
 #include "compat/release_changes.h"
-#include "server/server_flags.h"
+#include "server/startup/server_flags.h"
 
 namespace orrery::explain {
 namespace {

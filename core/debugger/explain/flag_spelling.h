@@ -16,7 +16,7 @@ namespace orrery::explain {
 server::Release release_of_member(const sim::World& world, std::uint32_t member);
 
 // "--experimental-watch-progress-notify-interval", or nothing if the release lacks the flag.
-// requires: `name` is a row of server/server_flags.h
+// requires: `name` is a row of server/startup/server_flags.h
 std::optional<std::string> flag_in_release(std::string_view name, server::Release release);
 
 // "etcd 3.4.23 has no flag for it; 3.6 added one." requires: the release lacks the flag

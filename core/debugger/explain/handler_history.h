@@ -11,7 +11,7 @@
 
 #include "raft/log.h"
 #include "raft/tracker/roles.h"
-#include "server/external_node_state.h"
+#include "server/simulator/external_node_state.h"
 #include "sim/external_node/event_summary.h"
 #include "sim/timeline.h"
 

@@ -8,7 +8,7 @@
 
 #include "base/progress_callback.h"
 #include "explain/narration/narration.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 #include "sim/timeline.h"
 
 namespace orrery::exporter {

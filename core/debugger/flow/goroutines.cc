@@ -36,7 +36,8 @@ constexpr auto kNamedWaits = std::to_array<NamedWait>({
 
 std::string wait_for(const GoroutineState& state, const GuardRecord& guard) {
   // A lock or a failpoint can hold up any phase.
-  if (!guard.file.starts_with("core/cluster/server/lanes/"))
+  if (!guard.file.starts_with("core/cluster/server/") ||
+      guard.file.starts_with("core/cluster/server/simulator/"))
     return "waits until " + guard.description;
   const auto named = std::ranges::find_if(kNamedWaits, [&](const NamedWait& one) {
     return one.lane == state.goroutine.lane.kind && one.phase == state.phase;

@@ -18,7 +18,7 @@ LineTrace trace_to_show(const DebuggedStep& of, const sim::World& before) {
 // Every step of a member begins with the same few calls, which find its handler or lane.
 bool only_dispatches(const probes::RecordedCall& call) {
   const std::string_view file = call.file;
-  return file == "core/sim/world.cc" || file == "core/cluster/server/dispatch.cc";
+  return file == "core/sim/world.cc" || file == "core/cluster/server/simulator/dispatch.cc";
 }
 
 }  // namespace

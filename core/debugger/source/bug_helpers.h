@@ -8,7 +8,7 @@
 
 namespace orrery::debugger {
 
-// Those that this code of `from` calls: the functions named `bug_...`, and any other in server/bugs.cc.
+// Those that this code of `from` calls: the functions named `bug_...`, and any other in server/simulator/bugs.cc.
 std::vector<SourcePlace> bug_helpers_in(std::string_view code, const SourceFile& from);
 
 }  // namespace orrery::debugger

@@ -61,7 +61,7 @@
 {"forget_last_entry", "begin_entry"},
 {"set_applying_index", "plan_entry"},
 {"end_changes", "publish_and_unlock"},
-{"write_pages", "cluster/server/lanes/backend_commit.cc"},
+{"write_pages", "cluster/server/writes/backend_commit.cc"},
 {"is_read", "kind_of_call"},
 {"after_lost_lease", "renew_call"},
 {"grants", "has_unapplied_grant"},

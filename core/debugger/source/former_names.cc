@@ -7,7 +7,7 @@ namespace orrery::debugger {
 namespace {
 
 constexpr auto kFormerNames = std::to_array<FormerName>({
-    {"core/cluster/server/lanes/handler/catch_up.cc", "handler/wait_applied.cc"},
+    {"core/cluster/server/lanes/handler/catch_up.cc", "calls/wait_applied.cc"},
     {"core/cluster/watch/watcher_id_set.h", "watcher_key_set.h"},
     {"core/cluster/raft/leader.h", "replication.h"},
     {"core/cluster/raft/vote_answer.h", "election.h"},
@@ -51,6 +51,7 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"digest", "World::digest"},
     {"list", "Membership::list"},
 #include "debugger/source/former_functions.inc"
+#include "debugger/source/former_paths.inc"
 });
 
 constexpr auto kFormerPhases = std::to_array<FormerPhase>({

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "debugger/source/source_lookup.h"
-#include "server/lanes/handler_lane.h"
+#include "server/calls/handler_lane.h"
 
 namespace orrery::debugger {
 namespace {

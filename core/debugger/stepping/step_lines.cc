@@ -87,8 +87,9 @@ bool is_in_any(const probes::RecordedCall& call, std::initializer_list<std::stri
 // A client's retries and resumes are clientv3's, and so part of the subject.
 bool is_of_simulator(const probes::RecordedCall& call) {
   return !is_in_any(call, {"core/sim/client/"}) &&
-         is_in_any(call, {"core/sim/", "core/cluster/server/dispatch.cc",
-                          "core/cluster/server/effects.h", "core/cluster/server/context.h"});
+         is_in_any(call,
+                   {"core/sim/", "core/cluster/server/simulator/dispatch.cc",
+                    "core/cluster/server/simulator/effects.h", "core/cluster/server/context.h"});
 }
 
 // The line that calls such a function says more than the one in it that touches the queue.

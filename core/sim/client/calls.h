@@ -14,7 +14,7 @@
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 #include "sim/client/call_plan.h"
 #include "sim/client/decision.h"
 #include "sim/client/login.h"

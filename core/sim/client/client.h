@@ -35,8 +35,8 @@
 #include <utility>
 
 #include "base/containers/copy_on_write.h"
-#include "server/effects.h"
-#include "server/packet.h"
+#include "server/simulator/effects.h"
+#include "server/simulator/packet.h"
 #include "sim/client/commands.h"
 #include "sim/client/state.h"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/switches/changes.h"
-#include "server/effects.h"
+#include "server/simulator/effects.h"
 #include "sim/client/state.h"
 
 namespace orrery::client {

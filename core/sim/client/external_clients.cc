@@ -4,7 +4,7 @@
 
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
-#include "server/http2.h"
+#include "server/watches/http2.h"
 #include "sim/client/client.h"
 
 namespace orrery::client {

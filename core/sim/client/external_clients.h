@@ -21,8 +21,8 @@
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "proto/rpc/rpc.h"
-#include "server/effects.h"
-#include "server/packet.h"
+#include "server/simulator/effects.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::client {
 

@@ -3,7 +3,7 @@
 // from: grpc-go internal/transport flowcontrol.go (inFlow, trInFlow): credit once a quarter of the window is read
 #include <utility>
 
-#include "server/http2.h"
+#include "server/watches/http2.h"
 #include "sim/client/client.h"
 #include "sim/client/watch_responses.h"
 #include "sim/client/watch_stream.h"

@@ -20,7 +20,7 @@
 #include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 #include "sim/client/login.h"
 #include "sim/client/print_style.h"
 

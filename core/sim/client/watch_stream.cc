@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "proto/codec.h"
-#include "server/http2.h"
+#include "server/watches/http2.h"
 #include "sim/client/client.h"
 #include "sim/client/old_client.h"
 #include "sim/client/program_api.h"

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "server/external_node_state.h"
+#include "server/simulator/external_node_state.h"
 
 namespace orrery::external_node {
 

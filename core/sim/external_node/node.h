@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "server/effects.h"
 #include "server/member.h"
+#include "server/simulator/effects.h"
 
 namespace orrery::external_node {
 

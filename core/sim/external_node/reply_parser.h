@@ -13,7 +13,7 @@
 #include "base/containers/tagged_union.h"
 #include "base/result.h"
 #include "raft/tracker/roles.h"
-#include "server/external_node_state.h"
+#include "server/simulator/external_node_state.h"
 
 namespace orrery::external_node {
 

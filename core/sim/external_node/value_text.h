@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::external_node {
 

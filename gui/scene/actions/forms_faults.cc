@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "gui/scene/actions/failpoint_options.h"
 #include "gui/scene/actions/forms_parts.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 
 namespace orrery::scene {
 namespace {

@@ -10,7 +10,7 @@
 #include "gui/scene/base/key_labels.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/show/world_terms.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

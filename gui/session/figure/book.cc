@@ -21,6 +21,7 @@ constexpr auto kSectionsOfFiles = std::to_array<std::pair<std::string_view, std:
     {"/raft/log.cc", "03-replication.md#repairing-a-log"},
     {"/reads.cc", "04-reads.md#readindex"},
     {"/read_lane", "04-reads.md#readindex"},
+    {"/held_read", "04-reads.md#readindex"},
     {"/serve_read", "08-revisions.md#the-key-index"},
     {"membership", "05-snapshots.md#changing-the-members"},
     {"conf_change", "05-snapshots.md#changing-the-members"},
@@ -37,6 +38,7 @@ constexpr auto kSectionsOfFiles = std::to_array<std::pair<std::string_view, std:
     {"/catch_up", "11-watches.md#catching-up"},
     {"/containers/", "12-interval-tree.md#looking-up-a-key"},
     {"/watch/", "11-watches.md#notifying"},
+    {"/watches/", "11-watches.md#notifying"},
     {"/lock_program", "13-leases.md#locks"},
     {"lease", "13-leases.md#one-clock"},
     {"auth", "14-auth.md#when-is-a-write-checked"},
@@ -44,7 +46,8 @@ constexpr auto kSectionsOfFiles = std::to_array<std::pair<std::string_view, std:
     {"/restart.cc", "09-applying.md#the-consistent-index"},
     {"/recover.cc", "09-applying.md#the-consistent-index"},
     {"/apply", "01-put.md#apply"},
-    {"/handler", "01-put.md#propose"},
+    {"/calls/", "01-put.md#propose"},
+    {"/write_call", "01-put.md#propose"},
 });
 
 // As GitHub makes it.

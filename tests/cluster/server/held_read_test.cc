@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/safety_rules.h"
-#include "server/failpoints.h"
+#include "server/simulator/failpoints.h"
 #include "tests/cluster/server/services.h"
 
 namespace orrery::server {

@@ -1,5 +1,5 @@
 // Tests the frames and flow-control windows of one connection, without a member.
-#include "server/http2.h"
+#include "server/watches/http2.h"
 
 #include <gtest/gtest.h>
 

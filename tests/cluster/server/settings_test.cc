@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "server/effects.h"
+#include "server/simulator/effects.h"
 
 namespace orrery::server {
 namespace {

@@ -1,5 +1,5 @@
 // Tests that what follows from a member's end depends on its reason, and not on its message.
-#include "server/stop_reason.h"
+#include "server/startup/stop_reason.h"
 
 #include <gtest/gtest.h>
 

@@ -93,7 +93,7 @@ TEST(WorkedExamples, AnEntryIsSavedAndCommitted) {
   ASSERT_TRUE(run_until(world, [&](const World& w) { return copies(w) == 2; }));
   add("its reply arrives");
 
-  expect_table_in("server/lanes/raft_lane.h", table);
+  expect_table_in("server/writes/raft_lane.h", table);
 }
 
 TEST(WorkedExamples, APut) {
@@ -125,7 +125,7 @@ TEST(WorkedExamples, APut) {
   run_until_backend_is_saved(world);
   add("100 ms later");
 
-  expect_table_in("server/lanes/apply_lane.h", table);
+  expect_table_in("server/writes/apply_lane.h", table);
 }
 
 TEST(WorkedExamples, ALinearizableRead) {
@@ -151,7 +151,7 @@ TEST(WorkedExamples, ALinearizableRead) {
   unhold(world, lane(follower, LaneKind::Apply));
   add("the apply lane catches up", ReadLane::Phase::Release);
 
-  expect_table_in("server/lanes/read_lane.h", table);
+  expect_table_in("server/reads/read_lane.h", table);
 }
 
 TEST(WorkedExamples, AWatch) {
@@ -313,7 +313,7 @@ TEST(WorkedExamples, ARestart) {
   apply_up_to(last - 1), add("the first two puts are skipped");
   apply_up_to(last), add("the third is applied again");
 
-  expect_table_in("server/restart.cc", table);
+  expect_table_in("server/startup/restart.cc", table);
 }
 
 }  // namespace

@@ -13,7 +13,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
 #include "script/etcdctl/etcdctl.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 #include "session/file_session.h"
 #include "sim/world_lookups.h"
 #include "source_dir.h"

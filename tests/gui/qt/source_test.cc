@@ -131,7 +131,7 @@ TEST_F(SourceWindow, FollowLeadsThroughAPutAndTheStackBackToItsCall) {
   EXPECT_LT(session().position(), committed);
   EXPECT_THAT(text_of(u"stack"_s),
               ::testing::ContainsRegex("maybe_commit.*send_messages at [^;]*; shown"));
-  EXPECT_EQ(follow_until("applies the entry"), "core/cluster/server/lanes/apply_lane.cc");
+  EXPECT_EQ(follow_until("applies the entry"), "core/cluster/server/writes/apply_lane.cc");
   click(u"goroutines"_s, "put handler waits for its entry");
   user_.settle();
   EXPECT_THAT(text_of(u"source"_s), ::testing::ContainsRegex("WaitApply:[^\n]*; shown"));

@@ -3,7 +3,7 @@
 
 #include "gui/scene/actions/forms.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 #include "tests/gui/scene/shown_run.h"
 
 namespace orrery::scene {

@@ -262,7 +262,7 @@ TEST_F(SourceViews, ABugIsFoldedUnlessItIsOpenedOrOn) {
   apply("source", "lookup make_one_change");
   EXPECT_TRUE(shows_bug());
   apply("source", "lookup bug_commit_half_of_txn");
-  EXPECT_EQ(picture("source").subtitle, "core/cluster/server/bugs.cc");
+  EXPECT_EQ(picture("source").subtitle, "core/cluster/server/simulator/bugs.cc");
 }
 
 using FunctionSet =

@@ -7,9 +7,9 @@
 namespace orrery::narration {
 namespace {
 
-// Conditions record only numbers, so server/locks.cc records a lock's owner as the number of its LaneKind.
+// Conditions record only numbers, so server/simulator/locks.cc records a lock's owner as the number of its LaneKind.
 bool tests_lock(const GuardRecord& condition) {
-  return condition.file.ends_with("server/locks.cc") && !condition.facts.empty() &&
+  return condition.file.ends_with("server/simulator/locks.cc") && !condition.facts.empty() &&
          condition.facts.front().first.ends_with(".owner");
 }
 

@@ -12,7 +12,7 @@
 #include "explain/narration/plain_names.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::narration {

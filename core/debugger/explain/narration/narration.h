@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "base/strong_types.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 #include "sim/action.h"
 #include "sim/world.h"
 

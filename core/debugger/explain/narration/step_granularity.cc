@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 #include "explain/narration/state_change.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 #include "sim/heartbeats.h"
 
 namespace orrery::narration {

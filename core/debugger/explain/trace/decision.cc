@@ -7,7 +7,7 @@
 #include "explain/narration/sentence_conditions.h"
 #include "explain/trace/run_past.h"
 #include "proto/codec.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 
 namespace orrery::trace {
 namespace {

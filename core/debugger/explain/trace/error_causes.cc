@@ -20,7 +20,7 @@
 #include "explain/trace/request_text.h"
 #include "explain/trace/txn_explanation.h"
 #include "mvcc/request.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 
 namespace orrery::trace {
 namespace {

@@ -9,7 +9,7 @@
 #include "explain/narration/list_format.h"
 #include "explain/trace/decision.h"
 #include "explain/trace/request_text.h"
-#include "server/lanes/apply/apply_parts.h"
+#include "server/writes/apply_parts.h"
 #include "sim/student_function.h"
 #include "sim/world_lookups.h"
 

@@ -5,7 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "server/lanes/handler_lane.h"
+#include "server/calls/handler_lane.h"
 #include "watch/watcher.h"
 
 namespace orrery::trace {

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/request_trace.h"
-#include "server/lanes/handler_lane.h"
+#include "server/calls/handler_lane.h"
 #include "watch/watcher.h"
 
 namespace orrery::trace {

@@ -6,7 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 
 namespace orrery::trace {
 namespace {

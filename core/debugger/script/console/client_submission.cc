@@ -17,8 +17,8 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/parser.h"
-#include "server/membership.h"
-#include "server/peer_urls.h"
+#include "server/membership/membership.h"
+#include "server/membership/peer_urls.h"
 #include "sim/client/old_client.h"
 #include "sim/world_lookups.h"
 

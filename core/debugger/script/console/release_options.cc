@@ -6,7 +6,7 @@
 #include "compat/legacy/legacy_model.h"
 #include "compat/safety_rule_table.h"
 #include "script/language/text/scanner.h"
-#include "server/server_flags.h"
+#include "server/startup/server_flags.h"
 #include "sim/external_node/go_raft.h"
 
 namespace orrery::script {

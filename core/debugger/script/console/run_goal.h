@@ -6,7 +6,7 @@
 
 #include "base/containers/tagged_union.h"
 #include "script/language/expression/expression.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 
 namespace orrery::script {
 

@@ -7,7 +7,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
 

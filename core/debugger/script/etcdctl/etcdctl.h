@@ -10,7 +10,7 @@
 #include <string>
 
 #include "proto/rpc/rpc.h"
-#include "server/cluster_plan.h"
+#include "server/startup/cluster_plan.h"
 #include "sim/client/client.h"
 
 namespace orrery::script {

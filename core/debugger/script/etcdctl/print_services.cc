@@ -6,8 +6,8 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "script/etcdctl/formats.h"
-#include "server/alarms.h"
-#include "server/membership.h"
+#include "server/maintenance/alarms.h"
+#include "server/membership/membership.h"
 
 namespace orrery::script {
 

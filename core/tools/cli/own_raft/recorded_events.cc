@@ -2,7 +2,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
-#include "server/external_node_state.h"
+#include "server/simulator/external_node_state.h"
 #include "sim/external_node_interface.h"
 
 namespace orrery::cli {

@@ -12,7 +12,7 @@
 #include "own_raft/node_runner/recorded_reads.h"
 #include "platform/sandbox/coprocess.h"
 #include "platform/sandbox/interpreter_shims.h"
-#include "server/external_node_state.h"
+#include "server/simulator/external_node_state.h"
 #include "sim/external_node/crash_cause.h"
 #include "sim/external_node/determinism_check.h"
 #include "sim/external_node/python_tracer.h"

@@ -8,7 +8,7 @@
 #include "base/result.h"
 #include "disk/disk.h"
 #include "real_etcd/anonymize/pseudonyms.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::anonymize {
 

@@ -15,7 +15,7 @@
 #include "real_etcd/confirm/conda_release.h"
 #include "real_etcd/confirm/failpoints.h"
 #include "real_etcd/confirm/processes.h"
-#include "server/server_flags.h"
+#include "server/startup/server_flags.h"
 
 namespace orrery::cli {
 namespace {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "server/lane.h"
+#include "server/simulator/lane.h"
 
 namespace orrery::cli {
 

@@ -6,7 +6,7 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "real_etcd/mirror/nested_message.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 
 namespace orrery::cli {
 namespace {

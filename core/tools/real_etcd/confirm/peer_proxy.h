@@ -27,7 +27,7 @@
 #include "base/result.h"
 #include "platform/file_descriptor.h"
 #include "serve/transport/acceptor.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 #include "sim/fault_kinds.h"
 
 namespace orrery::cli {

@@ -9,7 +9,7 @@
 #include "real_etcd/mirror/mirrorable_commands.h"
 #include "real_etcd/mirror/nested_message.h"
 #include "script/console/client_submission.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::cli {

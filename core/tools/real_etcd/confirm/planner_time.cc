@@ -3,7 +3,7 @@
 #include "real_etcd/confirm/planner.h"
 #include "real_etcd/confirm/real_terms.h"
 #include "script/language/expression/evaluate.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::cli {

@@ -19,7 +19,7 @@
 #include "real_etcd/confirm/setup_check.h"
 #include "real_etcd/mirror/nested_message.h"
 #include "script/language/expression/evaluate.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 
 namespace orrery::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include "proto/rpc/methods.h"
 #include "real_etcd/mirror/real_cluster_client.h"
 #include "serve/transport/grpc_status.h"
-#include "server/membership.h"
+#include "server/membership/membership.h"
 
 namespace orrery::cli {
 namespace {

@@ -11,7 +11,7 @@
 #include "proto/rpc/rpc.h"
 #include "serve/client/grpc_client.h"
 #include "serve/client/response_normalization.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::cli {
 

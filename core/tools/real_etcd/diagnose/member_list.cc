@@ -7,7 +7,7 @@
 #include "datadir/paths.h"
 #include "datadir/v2_store.h"
 #include "proto/codec.h"
-#include "server/start_checks.h"
+#include "server/startup/start_checks.h"
 #include "wal/snap.h"
 
 namespace orrery::diagnose {

@@ -14,7 +14,7 @@
 #include "real_etcd/diagnose/repair_advice.h"
 #include "real_etcd/diagnose/trial_cluster.h"
 #include "real_etcd/diagnose/trial_start.h"
-#include "server/start_checks.h"
+#include "server/startup/start_checks.h"
 
 namespace orrery::diagnose {
 namespace {

@@ -4,7 +4,7 @@
 #include <array>
 #include <string_view>
 
-#include "server/stop_reason.h"
+#include "server/startup/stop_reason.h"
 
 namespace orrery::diagnose {
 namespace {

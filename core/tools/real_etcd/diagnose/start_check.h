@@ -7,7 +7,7 @@
 #include <string>
 
 #include "real_etcd/diagnose/directory_scan.h"
-#include "server/effects.h"
+#include "server/simulator/effects.h"
 
 namespace orrery::diagnose {
 

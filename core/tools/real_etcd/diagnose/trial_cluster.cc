@@ -5,7 +5,7 @@
 
 #include "real_etcd/diagnose/trial_start.h"
 #include "server/context.h"
-#include "server/lanes/node_lane.h"
+#include "server/writes/node_lane.h"
 
 namespace orrery::diagnose {
 namespace {

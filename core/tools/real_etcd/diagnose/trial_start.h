@@ -1,5 +1,5 @@
 // TrialStart runs the simulated server on a copy of a scanned data directory: first the code that starts every member
-// (server/restart.cc), and then its apply lane. Whether a member will start is decided only here.
+// (server/startup/restart.cc), and then its apply lane. Whether a member will start is decided only here.
 #pragma once
 
 #include <optional>

@@ -19,7 +19,7 @@
 #include "serve/client/grpc_client.h"
 #include "serve/client/grpc_client_stream.h"
 #include "serve/client/response_normalization.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 #include "sim/client/login.h"
 
 namespace orrery::cli {

@@ -11,7 +11,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/syntax/command_table.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 
 namespace orrery::fuzz {
 namespace {

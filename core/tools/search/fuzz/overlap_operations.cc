@@ -2,7 +2,7 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "search/fuzz/scenario_generator.h"
-#include "server/failpoints.h"
+#include "server/simulator/failpoints.h"
 
 namespace orrery::fuzz {
 

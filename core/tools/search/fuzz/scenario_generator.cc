@@ -6,7 +6,7 @@
 
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "server/select_choice.h"
+#include "server/simulator/select_choice.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::fuzz {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 #include "sim/world.h"
 
 namespace orrery::fuzz {

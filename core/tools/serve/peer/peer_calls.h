@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "proto/rpc/rpc.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::net {
 

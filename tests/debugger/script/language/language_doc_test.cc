@@ -18,7 +18,7 @@
 #include "script/console/syntax/script.h"
 #include "script/language/expression/expression_terms.h"
 #include "script/language/text/placeholders.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 #include "source_dir.h"
 
 namespace orrery::script {

@@ -1,6 +1,6 @@
 // Finds the causes of steps of external node programs. core/debugger/explain/handler_rules.h finds their mistakes.
 #include "explain/narration/why/causal_chain.h"
-#include "server/external_node_state.h"
+#include "server/simulator/external_node_state.h"
 
 namespace orrery::narration {
 

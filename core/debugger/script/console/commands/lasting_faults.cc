@@ -13,7 +13,7 @@
 #include "script/console/fault_actions.h"
 #include "script/language/text/duration.h"
 #include "script/language/text/scanner.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 
 namespace orrery::script {
 namespace {

@@ -4,7 +4,7 @@
 #include "explain/trace/blocker.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
-#include "server/failpoints.h"
+#include "server/simulator/failpoints.h"
 
 namespace orrery::script {
 

@@ -1,4 +1,4 @@
-// Adds etcd's own flags (server/server_flags.h) to the commands `cluster` and `restart`, and reads them back.
+// Adds etcd's own flags (server/startup/server_flags.h) to the commands `cluster` and `restart`, and reads them back.
 #pragma once
 
 #include <algorithm>
@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "script/console/commands/command_groups.h"
-#include "server/server_flags.h"
+#include "server/startup/server_flags.h"
 
 namespace orrery::script {
 

@@ -11,7 +11,7 @@
 #include "script/console/runs/recovery_check.h"
 #include "script/console/runs/schedule_follower.h"
 #include "script/console/show/program_tracer.h"
-#include "server/external_node_state.h"
+#include "server/simulator/external_node_state.h"
 #include "sim/external_node/determinism_check.h"
 #include "sim/external_node/event_summary.h"
 #include "sim/external_node/go_raft.h"

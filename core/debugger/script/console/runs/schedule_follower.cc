@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "server/external_node_state.h"
+#include "server/simulator/external_node_state.h"
 
 namespace orrery::script {
 

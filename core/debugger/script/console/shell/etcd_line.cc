@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/placeholders.h"
-#include "server/server_flags.h"
+#include "server/startup/server_flags.h"
 
 namespace orrery::script {
 

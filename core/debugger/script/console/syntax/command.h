@@ -16,7 +16,7 @@
 #include "script/language/arguments.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/source_location.h"
-#include "server/server_flags.h"
+#include "server/startup/server_flags.h"
 
 namespace orrery::script {
 

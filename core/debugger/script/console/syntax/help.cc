@@ -7,7 +7,7 @@
 #include "script/language/expression/expression_terms.h"
 #include "script/language/grammar.h"
 #include "script/language/text/placeholders.h"
-#include "server/crash_points.h"
+#include "server/simulator/crash_points.h"
 
 namespace orrery::script {
 

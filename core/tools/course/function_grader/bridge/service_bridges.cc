@@ -3,7 +3,7 @@
 
 #include "base/strings/go_duration.h"
 #include "course/function_grader/bridge/bridge.h"
-#include "server/packet.h"
+#include "server/simulator/packet.h"
 
 namespace orrery::course::function_grader::bridge {
 namespace {

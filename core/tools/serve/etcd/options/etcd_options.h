@@ -12,7 +12,7 @@
 #include "base/strong_types.h"
 #include "serve/etcd/serving/grpc_flags.h"
 #include "serve/tls/peer_tls.h"
-#include "server/server_flags.h"
+#include "server/startup/server_flags.h"
 
 namespace orrery::etcd {
 

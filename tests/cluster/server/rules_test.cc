@@ -141,6 +141,7 @@ TEST(Behavior, AnOrreryReleaseMapsToItsServerModel) {
   EXPECT_EQ(server_model_of("0.4.2"), 7U);
   EXPECT_EQ(server_model_of("0.4.3"), 8U);
   EXPECT_EQ(server_model_of("0.4.4"), 9U);
+  EXPECT_EQ(server_model_of("0.4.5"), 10U);
   EXPECT_EQ(server_model_of("0.10.0"), kServerModel);
   EXPECT_EQ(server_model_of(orrery::release()), kServerModel);
 }

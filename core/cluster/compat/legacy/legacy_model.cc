@@ -108,6 +108,7 @@ void undo_from(Change first, ChangeSet& changes) {
 }  // namespace
 
 std::uint32_t server_model_of(std::string_view orrery_release) {
+  if (orrery_release == "0.4.5") return 10;
   if (orrery_release == "0.4.4") return 9;
   if (orrery_release == "0.4.3") return 8;
   if (orrery_release == "0.4.2") return 7;

@@ -34,8 +34,8 @@ struct LegacyModel {
 };
 
 // The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2, 3 in 0.3.0, 4 in 0.3.1, 5 in 0.4.0, 6 in
-// 0.4.1, 7 in 0.4.2, 8 in 0.4.3, 9 in 0.4.4, 10 in 0.4.5. Saved runs carry it from 2 on.
-inline constexpr std::uint32_t kServerModel = 10;
+// 0.4.1, 7 in 0.4.2, 8 in 0.4.3, 9 in 0.4.4, 10 in 0.4.5, 11 in 0.4.6. Saved runs carry it from 2 on.
+inline constexpr std::uint32_t kServerModel = 11;
 
 // Returns the model of the given Orrery release. The first record format names no release, so an empty string is old.
 std::uint32_t server_model_of(std::string_view orrery_release);

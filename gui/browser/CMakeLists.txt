@@ -1,6 +1,6 @@
 enable_language(C)
 
-# The core as a module for browsers: docs/reference/formats/web-requests.md says what it can be asked.
+# The core as a module for browsers: gui/browser/REQUESTS.md says what it can be asked.
 set(lab ${PROJECT_SOURCE_DIR}/core/tools/course)
 set(session ${PROJECT_SOURCE_DIR}/core/debugger/session)
 file(GLOB catalog CONFIGURE_DEPENDS ${lab}/bug_catalog/*.cc)

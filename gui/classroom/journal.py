@@ -1,7 +1,7 @@
 """The server's own append-only record of a student's attempts in a graded class.
 
 A student's page sends its lab record as keys and values, and could overwrite any of them. The journal only grows: lines that
-extend an attempt are added to it, and anything else starts another attempt. The format is in docs/reference/formats/class.md.
+extend an attempt are added to it, and anything else starts another attempt. The format is in gui/classroom/FORMAT.md.
 """
 
 from __future__ import annotations

@@ -4,7 +4,7 @@ used by: living.py
 ideas:   a run is its lines, since the same lines lead to the same world; so a few kilobytes bring any moment back. They
          come in chapters: a lab or a cluster that was begun. Each line is on disk before the page hears that it has
          come, and a line that comes twice is taken once, so nothing is lost when one of the two ends.
-format:  docs/reference/formats/class.md
+format:  gui/classroom/FORMAT.md
 """
 
 from __future__ import annotations

@@ -61,18 +61,15 @@ TEST(Documents, FileAndSymbolPointersAreValid) {
   });
 }
 
-// Each layer has a page in docs/contributing/map, except for two small ones that share the page of their main user.
+// A folder is listed in the nearest MAP.md above it. Three small layers share the page of their main user.
 std::string map_page_of(const std::string& folder) {
-  std::string top = folder.starts_with("core/") ? folder.substr(5) : folder;
-  if (top.starts_with("tools/") || top.starts_with("debugger/explain") ||
-      top.starts_with("debugger/script")) {
-    top.erase(0, top.find('/') + 1);
-  }
-  top.resize(std::min(top.find('/'), top.size()));
-  if (top == "base") top = "cluster";
-  if (top == "api") top = "script";
-  if (top == "platform") top = "serve";
-  return "docs/contributing/map/" + top + ".md";
+  if (folder.starts_with("core/base")) return "core/cluster/MAP.md";
+  if (folder.starts_with("core/tools/api")) return "core/debugger/script/MAP.md";
+  if (folder.starts_with("core/tools/platform")) return "core/tools/serve/MAP.md";
+  fs::path above = folder;
+  while (above.has_parent_path() && find_file((above / "MAP.md").generic_string()) == nullptr)
+    above = above.parent_path();
+  return (above / "MAP.md").generic_string();
 }
 
 TEST(Documents, EverySourceFolderIsListedInTheCodeMapDocs) {

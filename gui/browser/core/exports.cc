@@ -36,7 +36,7 @@ __attribute__((export_name("room"))) char* request_buffer(std::size_t size) {
   return question().data();
 }
 
-// Its answer, up to a NUL. Both are JSON, and docs/reference/formats/web-requests.md has a list of them.
+// Its answer, up to a NUL. Both are JSON, and gui/browser/REQUESTS.md has a list of them.
 __attribute__((export_name("ask"))) const char* ask() {
   static std::string answer;
   answer = answer_to(question());

@@ -1,5 +1,5 @@
 // Dispatches the web app's requests to the WebAssembly module. Each is a named function from JSON to JSON, listed in
-// one table in requests.cc and in docs/reference/formats/web-requests.md. An invalid request returns {"error": "..."}.
+// one table in requests.cc and in gui/browser/REQUESTS.md. An invalid request returns {"error": "..."}.
 #pragma once
 
 #include <string>

@@ -6,7 +6,7 @@
 
 namespace orrery::browser {
 
-// docs/reference/formats/web-requests.md lists the parameters.
+// gui/browser/REQUESTS.md lists the parameters.
 nlohmann::json source_answer(const nlohmann::json& question);
 
 }  // namespace orrery::browser

@@ -12,7 +12,6 @@ from course_map import tracks
 from figures import ROOT, figure_at, opening_of
 from markdown import Link, Page, slug
 from rail import rail
-from redirects import read_redirects, redirect_page
 from runs import code_block, question
 from search_index import search_index
 from slides import deck
@@ -24,7 +23,6 @@ LEFT_OUT = ("docs/teaching/", "docs/figures/")
 # A live figure shows the listings that follow it directly (gui/session/figure/book.h: kStepListing).
 LISTINGS = re.compile(r"(?<=\.svg\)\n\n)(<!-- listing .*?\n```\n\n)+", re.DOTALL)
 SOURCE_FILES = source_places()
-REDIRECTS = read_redirects(ROOT / "docs/redirects.txt")
 
 
 def place_of(source: str) -> str:
@@ -39,6 +37,7 @@ def sources() -> dict[str, str]:
     found = [*ROOT.glob("docs/**/*.md"), *ROOT.glob("labs/[0-9]*/lab.md")]
     paths = sorted(str(path.relative_to(ROOT)) for path in found)
     known = {path: place_of(path) for path in paths if not path.startswith(LEFT_OUT)}
+    known["core/cluster/MAP.md"] = "source/map.html"  # it introduces the published source
     # index.html is the web app.
     return {path: "manual.html" if place == "index.html" else place for path, place in known.items()}
 
@@ -140,18 +139,6 @@ def labs(known: dict[str, str]) -> bytes:
     return framed("labs/index.html", "".join(out))
 
 
-def redirects(known: dict[str, str]) -> dict[str, bytes]:
-    """A page at each old URL that leads to the new one."""
-    out = {}
-    for old, new in REDIRECTS:
-        path, mark, part = new.partition("#")
-        if not (ROOT / path).exists():
-            raise SystemExit(f"docs/redirects.txt: {old} leads to {path}, which does not exist")
-        if path in known and old.endswith(".md") and place_of(old) != "index.html":
-            out[place_of(old)] = redirect_page(place_of(old), known[path] + mark + part)
-    return out
-
-
 def all_pages() -> dict[str, bytes]:
     """Every text page, by its path on the site."""
     known = sources()
@@ -163,4 +150,4 @@ def all_pages() -> dict[str, bytes]:
     out["source/index.html"] = framed("source/index.html", source_contents(SOURCE_FILES))
     out["shipped-runs.js"] = shipped_runs()
     out["slides.html"] = deck()
-    return redirects(known) | out | {place: opening_of((ROOT / path).read_bytes()) for path, place in images().items()}
+    return out | {place: opening_of((ROOT / path).read_bytes()) for path, place in images().items()}

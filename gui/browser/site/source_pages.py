@@ -66,7 +66,7 @@ def source_body(path: str) -> str:
 
 def source_contents(places: dict[str, str]) -> str:
     """The list of the member's files, by folder."""
-    link = '<a href="../contributing/map/cluster.html#reading-order">The code map</a>'
+    link = '<a href="map.html#reading-order">The code map</a>'
     out = [f"<h1>Source</h1>\n<p>One etcd member. {link} says where to start.</p>\n"]
     paths = sorted((path for path in places if path.startswith("core/cluster/")), key=posixpath.split)
     for folder, files in itertools.groupby(paths, posixpath.dirname):

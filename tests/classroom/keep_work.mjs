@@ -106,6 +106,28 @@ test('a lab begun while the server is down goes only to its own student', async 
   await shows('#goal', 'Task complete');
 });
 
+test("the teacher's broadcast changes no record", async () => {
+  await serve();
+  const { seat } = await come(lesson.door, 'Student A');
+  await openQuestion(`${lesson.teacher}0/`);
+  await answerAndGoToTask('1');
+  await solve();
+  await page.until(async () => (await (await fetch(`${lesson.teacher}0/kept`)).json()).lines.includes('run 10s'));
+  await page.go(seat);
+  await fetch(`${lesson.teacher}gather`, { method: 'POST' });
+  await shows('#class-bar', "your teacher's run");
+  await shows('#goal', 'Task complete');
+  await page.type('put 锁 丙');
+  await page.click('#class-bar button', 'Back to mine');
+  await page.click('#own-labs .lab', '租约');
+  await page.clickUntil('document.querySelector(".choices input:enabled")', '#continue');
+  await answerAndGoToTask('7');
+  await page.until(async () => (await stored(seat)).includes('answer 7'));
+
+  assert.doesNotMatch(await stored(seat), /answer 1|put/);
+  assert.equal(await points(), '0 of 3');
+});
+
 test('a browser that cannot store the work says so, and asks before the tab closes', async () => {
   await loseServerAtTask();
   await page.ask('Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; 0');

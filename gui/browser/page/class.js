@@ -24,18 +24,19 @@ const Lines = {
 
 // What is done to the core, act by act, as long as nobody has taken it from here.
 class Deeds {
-  constructor(core) {
+  // `counts()`: whether an act that is done now belongs here.
+  constructor(core, counts) {
     Object.assign(this, { all: [], isQuiet: false });
     const { send, replace } = core;
     core.send = (message, isDeed = false) => {
       const answer = send.call(core, message, isDeed);
-      if (isDeed && !this.isQuiet) this.note(JSON.parse(message.question), answer, message.label);
+      if (isDeed && !this.isQuiet && counts()) this.note(JSON.parse(message.question), answer, message.label);
       return answer;
     };
     // An act that is stopped has never been; the others are done again.
     core.replace = () => {
       const [running] = core.waiting.values();
-      if (running?.isDeed) this.all.splice(this.all.findIndex(({ isOpen }) => isOpen), 1);
+      if (running?.isDeed && counts()) this.all.splice(this.all.findIndex(({ isOpen }) => isOpen), 1);
       return this.quietly(() => replace.call(core));
     };
   }
@@ -96,11 +97,9 @@ const Class = {
     // The start page's figure would wait forever for an answer from the old core.
     await page.start.figure?.queue;
     page.documents.forget();
-    core.worker.terminate();
-    core.waiting.clear();
     run.letGo(null);
     run.beginAnew();
-    Object.assign(core, { deeds: [], ready: core.start() });
+    core.restart();
     page.deeds.all = [];
     Object.assign(guide, { lab: null }, lab ? { name, number: lab.number } : {});
     await run.wait(Class.add(page, lines));
@@ -124,7 +123,7 @@ class Seat {
   constructor(page, kept, unsent) {
     const [head, ...lines] = kept.lines;
     Object.assign(this, { page, core: page.run.core, kept, lines, chapter: head?.chapter ?? '', sent: lines.length,
-      record: { ...kept.record }, changed: {}, visit: kept.visit, isVisiting: false, wrong: new Set(), isLoaded: false, unsent, notice: '' });
+      record: { ...kept.record }, changed: {}, visit: kept.visit, wrong: new Set(), isLoaded: false, unsent, notice: '' });
     // The chapter and the number of lines that the server is known to have.
     this.confirmed = [this.chapter, this.sent];
     if (kept.id) this.record.student ??= kept.id;
@@ -139,6 +138,7 @@ class Seat {
     if (this.lines.length && !kept.shown.start) await this.goBack();
     else await page.showStart();
     page.run.addEventListener('stand', () => this.soon());
+    page.run.addEventListener('visited', () => Class.say(''));
     addEventListener('pagehide', () => this.tell(true));
     // A phone discards a hidden tab without any other event.
     document.addEventListener('visibilitychange', () => document.hidden && this.tell());
@@ -206,6 +206,7 @@ class Seat {
     const { documents } = page;
     const { change } = documents;
     documents.change = async (request) => {
+      if (this.isVisiting) return change.call(documents, request);
       this.readOn();
       const went = await change.call(documents, request);
       const { lab } = await this.core.ask('lab', { do: '' });
@@ -219,15 +220,14 @@ class Seat {
 
   turn() {
     if (!this.isLoaded) this.page.deeds.all = [];
-    Object.assign(this, { lines: [], sent: 0, isVisiting: false, isElsewhere: false,
+    Object.assign(this, { lines: [], sent: 0, isElsewhere: false,
       chapter: `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}` });
     Class.say('');
   }
 
   // To the reader's own run, as it was left.
   async goBack() {
-    this.isVisiting = false;
-    Class.say('');
+    this.page.visit.leave();
     await Class.play(this.page, this.lines);
   }
 
@@ -239,12 +239,16 @@ class Seat {
   }
 
   get isAtStart() {
-    return at('run').hidden;
+    return this.page.visit.own?.wasAtStart ?? at('run').hidden;
+  }
+
+  get isVisiting() {
+    return this.page.visit.isActive;
   }
 
   readOn() {
     const done = this.page.deeds.take();
-    if (!this.isVisiting && !this.isAtStart) this.lines.push(...done);
+    if (!this.isAtStart) this.lines.push(...done);
   }
 
   next() {
@@ -347,8 +351,8 @@ class Seat {
 
   shown() {
     const { guide, run } = this.page;
-    if (this.isAtStart) return { start: true, name: Kept.get('last')?.name ?? '' };
-    const out = { visits: this.isVisiting, members: run.stand?.members ?? [], told: run.stand?.told.text ?? '' };
+    if (this.isAtStart && !this.isVisiting) return { start: true, name: Kept.get('last')?.name ?? '' };
+    const out = { visits: this.page.visit.host === 'teacher', members: run.stand?.members ?? [], told: run.stand?.told.text ?? '' };
     const { lab } = guide;
     if (!lab || this.isVisiting) return out;
     const { question } = lab;
@@ -361,9 +365,8 @@ class Seat {
   async goToTeacher(visit) {
     this.visit = visit;
     const { lines } = await Class.ask('visit');
-    this.isVisiting = true;
-    await Class.play(this.page, lines.slice(1));
-    Class.say('This is your teacher\'s run. Yours is kept.', 'Back to mine', () => (this.lines.length ? this.goBack() : this.page.showStart()));
+    await this.page.visit.begin('teacher', () => Class.add(this.page, lines.slice(1)));
+    Class.say('This is your teacher\'s run. Nothing that you do in it counts as your work.', 'Back to mine', () => this.page.visit.end());
     this.soon();
   }
 }
@@ -429,8 +432,9 @@ class Onlooker {
 Class.begin = async (page) => {
   // A run is its lines, so an act that is stopped has never been.
   page.run.core.goesBack = true;
-  page.deeds = new Deeds(page.run.core);
-  if (document.body.dataset.class === 'look') return new Onlooker(page, await Class.ask('kept')).begin();
+  const isOnlooker = document.body.dataset.class === 'look';
+  page.deeds = new Deeds(page.run.core, () => isOnlooker || !page.visit.isActive);
+  if (isOnlooker) return new Onlooker(page, await Class.ask('kept')).begin();
   const unsent = new UnsentWork(location.pathname);
   const failure = await unsent.upload((work) => Class.ask('unsent', work));
   const seat = new Seat(page, await Class.ask('kept'), unsent);

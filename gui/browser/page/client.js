@@ -14,7 +14,7 @@ class Core {
 
   // `worker`: where core.js is; `begin`: what it starts with. `onProgress(share)`: 0 to 1, or null while nobody knows.
   constructor(worker, begin, onProgress = () => {}) {
-    Object.assign(this, { address: worker, begin, onProgress, deeds: [], goesBack: false, count: 0, waiting: new Map(), unposted: [], held: [], pictures: new Map(), isThere: false });
+    Object.assign(this, { address: worker, begin, usualBegin: begin, onProgress, deeds: [], goesBack: false, count: 0, waiting: new Map(), unposted: [], held: [], pictures: new Map(), isThere: false });
     this.ready = this.start();
   }
 
@@ -43,6 +43,41 @@ class Core {
   // The student's program, which `cluster --program` and the grader start: {files, python, interpreters}.
   install(program) {
     return this.send({ program }, true);
+  }
+
+  // Resolves when no request is waiting, not even one that an answer has led to.
+  async idle() {
+    do {
+      await this.ask('stand').catch(() => {});
+      await new Promise((resolve) => { setTimeout(resolve, 0); });
+    } while (this.waiting.size);
+  }
+
+  // Detaches the idle worker, which keeps its runs until takeBack(). restart() must follow.
+  setAside() {
+    const { worker, deeds, ready, begin, isThere } = this;
+    this.worker = null;
+    return { worker, deeds, ready, begin, isThere };
+  }
+
+  takeBack(aside) {
+    this.drop();
+    Object.assign(this, aside);
+  }
+
+  // Replaces the worker with one that knows nothing.
+  restart(begin = this.usualBegin) {
+    this.drop();
+    Object.assign(this, { begin, deeds: [] });
+    this.ready = this.start();
+  }
+
+  // Its requests are never answered.
+  drop() {
+    this.watch(0);
+    this.worker?.terminate();
+    this.waiting.clear();
+    this.held = [];
   }
 
   // Ends the worker for good.

@@ -29,15 +29,26 @@ class Documents {
     this.run.addEventListener('stand', () => this.follow());
     at('name').onclick = () => this.showList(at('name'));
     addEventListener('beforeunload', (event) => {
-      if (parent === window && this.open.some(({ id, edited }) => edited && this.stale.has(id))) event.preventDefault();
+      if (parent === window && !this.page.visit.isActive && this.open.some(({ id, edited }) => edited && this.stale.has(id))) event.preventDefault();
     });
   }
 
   /** Called for each new core, whose runs are numbered from the start. */
   forget() {
     this.visit = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
-    this.named.clear();
-    this.stale.clear();
+    this.named = new Map();
+    this.stale = new Map();
+  }
+
+  /** Returns what is known of the runs of a core that is set aside. */
+  setAside() {
+    const { visit, named, stale } = this;
+    return { visit, named, stale };
+  }
+
+  /** @param {object} aside */
+  takeBack(aside) {
+    Object.assign(this, aside);
   }
 
   /**
@@ -105,6 +116,7 @@ class Documents {
   async keep() {
     if (!this.keepsDrafts) return;
     for (const { id, name, edited } of this.open.filter((one) => this.stale.has(one.id))) {
+      if (this.page.visit.isActive) return;
       const change = this.stale.get(id);
       const text = edited ? await this.textOf(id) : '';
       const fits = text !== '' && text.length <= kLongestDraft;
@@ -185,7 +197,7 @@ class Documents {
     const discard = async () => {
       const isLast = this.open.length === 1;
       if (!await this.change({ do: 'close', id })) return;
-      if (this.keepsDrafts) Documents.store(this.keyOf(id), null);
+      if (this.keepsDrafts && !this.page.visit.isActive) Documents.store(this.keyOf(id), null);
       if (isLast) await this.page.showStart();
     };
     if (!edited) return discard();

@@ -100,18 +100,13 @@ class FunctionDesk {
 
   // The run that lost the point, in a core that has this function.
   async see({ run: text, why, steps }) {
-    const { seat, page } = this;
-    const { core } = page.run;
-    const usual = core.begin;
+    const { page } = this;
     at('sheet').close();
-    seat.isVisiting = true;
-    core.begin = this.beginOf(usual);
     const backwards = Array.from({ length: steps }, () => ({ ask: 'back' }));
-    await Class.play(page, [{ ask: 'keep', files: { 'lost.orrery': text } }, 'load lost.orrery', ...backwards]);
+    const lines = [{ ask: 'keep', files: { 'lost.orrery': text } }, 'load lost.orrery', ...backwards];
+    await page.visit.begin('grader', () => Class.add(page, lines), this.beginOf(page.run.core.usualBegin));
     const back = async () => {
-      core.begin = usual;
-      if (seat.lines.length) await seat.goBack();
-      else await page.showStart();
+      await page.visit.end();
       this.open();
     };
     Class.say(`${this.itsPart} Press Step: ${why}`, 'Back to your code', back);

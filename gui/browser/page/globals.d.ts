@@ -16,6 +16,7 @@
 /// <reference path="./task_text.js" />
 /// <reference path="./toolbar.js" />
 /// <reference path="./view_controls.js" />
+/// <reference path="./visit.js" />
 /// <reference path="./scenario.js" />
 /// <reference path="./why.js" />
 /// <reference path="./zip.js" />
@@ -90,6 +91,10 @@ interface CoreApi {
   ask(request: string, more?: object): Promise<any>;
   install(program: object): Promise<unknown>;
   close(why?: string): void;
+  idle(): Promise<void>;
+  setAside(): object;
+  takeBack(aside: object): void;
+  restart(begin?: object): void;
 }
 
 interface RunApi extends EventTarget {
@@ -101,6 +106,8 @@ interface RunApi extends EventTarget {
   pinned: number;
   pending: number;
   stopped: Promise<null>;
+  letGo(answer: null): void;
+  beginAnew(): void;
   act(request: string, more?: object): Promise<boolean>;
   execute(line: string): Promise<boolean>;
   choose(ref: Ref | null, pins?: boolean): void;
@@ -136,6 +143,7 @@ interface PageApi {
   run: RunApi;
   host: PanelHost;
   documents: Documents;
+  visit: Visit;
   toolbar: Toolbar;
   itemMenu: ItemMenu;
   why: Why;
@@ -152,8 +160,10 @@ interface PageApi {
   look: { mode: string; turn(): void; resize(by: number): void };
   guide: { lab: { part: number; task: string; question: object | null; closing: string[]; over: boolean } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
     codePoints(): Promise<{ points: number; of: number; note: string } | null>; leave(): Promise<void>;
+    tell(request: object): Promise<boolean>;
     open(lab: object, record?: string, part?: number): Promise<boolean> };
-  start: { gallery: BugGallery };
+  start: { gallery: BugGallery; figure: { queue: Promise<unknown> } | null };
+  showRun(isShown: boolean): void;
   showStart(place?: 'front' | 'lab-map' | 'gallery' | 'story', query?: string): Promise<void>;
   beginFree(isEmpty?: boolean): Promise<boolean>;
   goOn(key: string): Promise<boolean>;

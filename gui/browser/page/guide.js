@@ -3,8 +3,8 @@
 'use strict';
 
 class Guide {
-  constructor(run, draft, host, help) {
-    Object.assign(this, { run, draft, host, lab: null, number: 0, name: '', way: [], runId: null, turn: 0 });
+  constructor(run, draft, host, help, visit) {
+    Object.assign(this, { run, draft, host, visit, lab: null, number: 0, name: '', way: [], runId: null, turn: 0 });
     this.panel = host.add(new Panel({ name: 'lab', title: 'Lab', help }, at('guide')));
     run.addEventListener('view', () => this.showStrip());
     at('to-guide').onclick = () => host.reveal('lab');
@@ -124,6 +124,7 @@ class Guide {
   }
 
   async keep() {
+    if (this.visit.isActive) return null;
     const { name, number, lab } = this;
     const answer = await this.run.wait(this.run.core.ask('lab', { do: 'record' }));
     Kept.set('places', { ...Kept.get('places', {}), [name]: lab.over ? undefined : lab.place, [`${name} ${lab.part}`]: lab.place });
@@ -368,9 +369,10 @@ class Guide {
   // -- what it comes to
 
   async saveRecord() {
+    if (this.visit.isActive) return this.run.complain('This run is not yours, so it has no record to save.');
     const text = await this.keep();
-    if (text) Files.save(`${this.name}.json`, text);
-    else this.run.complain('There is nothing to save yet: answer a question, or do a task.');
+    if (text) return Files.save(`${this.name}.json`, text);
+    return this.run.complain('There is nothing to save yet: answer a question, or do a task.');
   }
 
   async showPoints() {

@@ -8,6 +8,7 @@ class Page {
     const run = new Run(core);
     const draft = (line) => this.console.draft(line);
     this.run = run;
+    this.visit = new Visit(this);
     this.menu = new Menu(at('menu'));
     this.console = new Console(run, () => (this.host.panels.get('scenario').isVisible ? this.scenario : null));
     this.queue = new InputQueue(this);
@@ -18,7 +19,7 @@ class Page {
     this.host.add(new PreviewsPanel(look.help.previews, this));
     addListPanels(this, look.help);
     this.documents = new Documents(this, !Shared.isThere() && !Beside.isThere());
-    this.guide = new Guide(run, draft, this.host, look.help.lab);
+    this.guide = new Guide(run, draft, this.host, look.help.lab, this.visit);
     this.why = new Why(this, look.help.why);
     this.scenario = new Scenario(this, look.help);
     this.promptPlace = new PromptPlace(run, this.host.panels.get('scenario').body);
@@ -92,8 +93,16 @@ class Page {
     if (isShown) this.start.pause();
   }
 
+  // Whatever the user opens is their own, so it never opens in a visit's simulator.
+  async leaveVisit() {
+    if (!this.visit.isActive) return;
+    this.visit.leave();
+    await this.visit.show();
+  }
+
   // `place` and `query`: see Start.show.
   async showStart(place = 'front', query = '') {
+    await this.leaveVisit();
     await this.documents.keep();
     if (!at('run').hidden) await this.router?.update();
     this.router?.push();
@@ -107,6 +116,7 @@ class Page {
 
   // `begin()` opens a run, beside those that are open.
   async enter(begin, layout = this.host.layout?.name ?? 'debugger') {
+    await this.leaveVisit();
     this.router?.push();
     this.run.pin(0);
     this.isOpening = true;
@@ -146,6 +156,7 @@ class Page {
   }
 
   async load(file) {
+    await this.leaveVisit();
     const text = await Files.read(file);
     if (OwnLabs.isLab(text)) {
       const own = await OwnLabs.add(this, file, text).catch((error) => void this.run.complain(error.message));

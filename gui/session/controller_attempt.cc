@@ -12,7 +12,7 @@ struct Controller::SavePoint {
     course::LabRecord record;
     CursorPosition noted;
     bool has_operations = false;
-    std::vector<script::Command> earlier;
+    course::Attempt earlier;
     std::vector<std::string> repeated;
   };
 

@@ -215,7 +215,7 @@ bool LabPlayer::enter_part(std::size_t part) {
   lesson().has_answered = false;
   lesson().was_shown = false;
   lesson().narration_lines.clear();
-  lesson().earlier.clear();
+  lesson().earlier = {};
   lesson().questions.clear();
   lesson().repeated.clear();
   lesson().record.begin(part, lesson().course.worlds(), lesson().course.edition());

@@ -43,6 +43,8 @@ class LabPlayer {
   void keep_records() { keeps_records_ = true; }
   // Writes the record.
   void keep_record();
+  // Takes in work that the student has done elsewhere, without moving them.
+  void add_record(const course::LabRecord& other);
   LabBookmark bookmark() const;
   // Grades the record, which takes as long as replaying it.
   Result<course::Grade> grade_lab();
@@ -102,6 +104,7 @@ class LabPlayer {
   // -- lab_player_input.cc
   bool take_answer(std::string description);
   void put_question(const script::Ask& ask);
+  void repeat_first_answer();
   void set_answer(const std::string& description);
   void note_answer(const std::string& description);
   void offer_hints();

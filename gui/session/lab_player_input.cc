@@ -87,7 +87,13 @@ void LabPlayer::put_question(const script::Ask& ask) {
   ++lab().question_count;
   if (at.stepping != Stepping::Reader || at.plays_way) return;
   at.questions.push_back(ask);
-  if (!at.course.keeps_first_answers()) return;
+  repeat_first_answer();
+}
+
+void LabPlayer::repeat_first_answer() {
+  Lesson& at = lesson();
+  if (at.stepping != Stepping::Reader || at.plays_way || !at.course.keeps_first_answers()) return;
+  at.record.refresh();
   const auto first = course::first_answer(at.questions, at.attempts_at(lab().at));
   if (!first) return;
   host_.say(LineKind::Note,

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "course/lab_completion.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "script/console/password_hashing.h"
@@ -14,9 +15,9 @@ void LabPlayer::note_pending() {
   Lesson& at = lesson();
   for (const std::string& line : std::exchange(at.repeated, {})) at.record.add(line);
   at.has_operations = at.has_acts();
-  for (const script::Command& one : std::exchange(at.earlier, {})) {
-    at.record.add(script::to_text(one.body));
-  }
+  const course::Attempt earlier = std::exchange(at.earlier, {});
+  if (std::exchange(at.continues_earlier, false) && at.record.resume(earlier)) return;
+  for (const script::Command& one : earlier.commands) at.record.add(script::to_text(one.body));
 }
 
 // Brings the record up to the cursor, which may have been dragged or be in a replayed attempt.
@@ -59,6 +60,16 @@ void LabPlayer::keep_record() {
   if (!kept) host_.say(LineKind::Error, kept.error().detail);
 }
 
+void LabPlayer::add_record(const course::LabRecord& other) {
+  if (!is_open()) return;
+  lesson().record.join(other);
+  const std::vector<bool> done = course::parts_done(lesson().course, lesson().record);
+  for (std::size_t i = 0; i < done.size(); ++i) lab().done[i] = lab().done[i] || done[i];
+  if (!lab().given.empty()) offer_hints();
+  if (lab().waits_for_answer()) repeat_first_answer();
+  host_.notify(Controller::Change::Lab);
+}
+
 Result<course::Grade> LabPlayer::grade_lab() {
   if (host_.is_busy()) return LongWork::refusal();
   if (!is_open()) return fail(Errc::InvalidState, "no lab is open");
@@ -94,10 +105,10 @@ bool LabPlayer::look_back(std::size_t part, std::size_t step) {
   host_.explainer().close();
   // A step number from a grade refers to the attempt that was graded, which need not be the latest.
   const bool is_graded = step > 0 && part < lesson().graded.size();
-  const std::vector<script::Command> done =
-      lesson()
-          .record.of_edition(lesson().course.edition())
-          .commands_of(part, is_graded ? lesson().graded[part].attempt : 0);
+  const course::Attempt attempt = lesson()
+                                      .record.of_edition(lesson().course.edition())
+                                      .attempt(part, is_graded ? lesson().graded[part].attempt : 0);
+  const std::vector<script::Command>& done = attempt.commands;
   const Controller::Place before = host_.place();
   host_.leave_behind();
   host_.is_another_run_ = true;
@@ -116,7 +127,8 @@ bool LabPlayer::look_back(std::size_t part, std::size_t step) {
     hand_over();
     course::play_again(lesson().course, done);
     lesson().noted = host_.stand();
-    lesson().earlier = done;
+    lesson().earlier = attempt;
+    lesson().continues_earlier = step == 0;
   }
   host_.become_idle();
   ++lab().text_counter;

@@ -26,8 +26,9 @@ struct Lesson {
   bool was_shown = false;       // the student has asked for this part's solution
   std::vector<std::string> narration_lines = {};  // this part's narration before the student's turn
   CursorPosition noted = {};                      // where replaying the record leads
-  // The commands of an earlier attempt that is being viewed. They are recorded along with the first new command.
-  std::vector<script::Command> earlier = {};
+  // An earlier attempt that is being viewed. The first new command continues it, or else begins a copy.
+  course::Attempt earlier = {};
+  bool continues_earlier = false;
   std::vector<script::Ask> questions = {};  // this part's questions so far
   // Answers that an earlier attempt gave for good. They are recorded along with the first new line.
   std::vector<std::string> repeated = {};
@@ -37,7 +38,7 @@ struct Lesson {
   course::PartRecord attempts_at(std::size_t part) const {
     return record.of_edition(course.edition()).part(part);
   }
-  bool has_acts() const { return has_operations || !earlier.empty(); }
+  bool has_acts() const { return has_operations || !earlier.commands.empty(); }
 };
 
 }  // namespace orrery::gui

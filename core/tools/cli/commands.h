@@ -29,10 +29,12 @@ struct LabOptions {
   std::string what;      // a lab's number, name or folder, or a script; empty = the labs are listed
   std::size_t part = 1;  // the part whose world is built
   std::string save;      // a file for the run at the end; empty = none
-  std::string record;    // record file; empty = the default, in interactive sessions
+  std::string record;    // record file; empty = the default
   std::size_t step = 0;  // replay this part's record and show this step
   std::string student;   // selects the variant; empty = the record's, or the default lab
-  std::size_t attempt = 0;  // attempt to show, from 1; 0 = the latest
+  std::size_t attempt = 0;              // attempt to show, from 1; 0 = the latest
+  std::vector<std::string> added = {};  // records to add to the student's own
+  std::string hand_in = {};  // a file for the work done so far; empty = the lab is played
 };
 
 // Runs a part of a lab interactively.

@@ -7,5 +7,5 @@ orrery_library(course
     task_limits.cc tracks.cc failure_replay.cc scoring/failure_text.cc scoring/goal_text.cc
     question_scores.cc lab_completion.cc task_starts.cc open_goal.cc
     scoring/goal_facts.cc dead_end.cc fair_play.cc lab_heading.cc
-    withheld_points.cc
+    withheld_points.cc record_combining.cc
   USES file_session bug_catalog)

@@ -174,6 +174,7 @@ struct AttemptGrade {
     for (QuestionGrade& one : questions) {
       one.points = 0;
       one.lost.clear();
+      one.voided = why;
     }
     task.points = 0;
     task.lost.assign(1, {std::move(why), 0});
@@ -188,44 +189,92 @@ void weigh(Score& score, std::size_t points) {
   score.max_points = points;
 }
 
+// The task's score at the student's cursor. `from` is the step at which the task began.
+Result<PartGrade> grade_task(LabProgress& course, std::size_t from,
+                             const RequiredConditions& conditions,
+                             const std::optional<Done>& done) {
+  PartGrade out;
+  grade_goals(course, from, conditions, done.has_value(), out);
+  grade_limits(course, done, out);
+  if (const auto tried = grade_trials(course, out); !tried) return fail(tried.error());
+  weigh(out, course.parts()[course.part()].points);
+  return out;
+}
+
+bool starts_over(const script::Command& command) {
+  return is_show_me(command) || is_command(command.body, {"again"});
+}
+
+struct ReplayedTask {
+  PartGrade at_end;
+  PartGrade before_starting_over;  // the best score before an `again` or the first `show me`
+};
+
+Result<ReplayedTask> replay_task(LabProgress& course,
+                                 const std::vector<script::Command>& commands) {
+  const Part& part = course.parts()[course.part()];
+  const std::size_t from = course.session().interpreter().timeline().position();
+  const RequiredConditions conditions = conditions_of(course);
+  ReplayedTask out;
+  std::uint64_t looks = 0;
+  bool alone = true;
+  bool has_acted = false;
+  std::optional<Done> done;
+  for (const script::Command& one : commands) {
+    if (alone && has_acted && starts_over(one) && course.keeps_earned_points()) {
+      auto so_far = grade_task(course, from, conditions, done);
+      if (!so_far) return fail(so_far.error());
+      if (so_far->points > out.before_starting_over.points)
+        out.before_starting_over = std::move(*so_far);
+    }
+    has_acted = !starts_over(one) && (has_acted || !is_command(one.body, {"answer", "hint"}));
+    alone = play_again(course, {one}, has_budget, &looks) && alone;
+    if (looks > kMaxProgressCallbacks) {
+      out.at_end.max_points = conditions.open.size() + part.limits.size();
+      out.at_end.lost.push_back(
+          {"Stopped: replaying this part's commands exceeded the grader's time limit.", 0});
+      weigh(out.at_end, part.points);
+      return out;
+    }
+    look_whether_done(course, &one == &commands.back(), done);
+  }
+  const std::string end = end_of(course.session().interpreter().timeline());
+  auto at_end = grade_task(course, from, conditions, done);
+  if (!at_end) return fail(at_end.error());
+  out.at_end = std::move(*at_end);
+  out.at_end.end = end;
+  return out;
+}
+
 // `as_written`: its answers are numbers, of choices in the script's order.
 Result<AttemptGrade> grade_lines(TaskStarts& starts, std::size_t part,
                                  const std::vector<script::Command>& commands, bool as_written) {
   auto start = starts.of(part);
   if (!start) return fail(start.error());
   LabProgress& course = start->course;
-  AttemptGrade out;
-  out.questions = grade_answers(start->questions, commands, as_written);
-  for (std::size_t i = 0; i < out.questions.size(); ++i) {
-    weigh(out.questions[i], question_worth(course.parts()[part], i, 0));
-  }
-  PartGrade& task = out.task;
-  script::Interpreter& run = course.session().interpreter();
-  const std::size_t from = run.timeline().position();
-  const RequiredConditions conditions = conditions_of(course);
-  std::uint64_t looks = 0;
-  bool alone = true;
-  std::optional<Done> done;
-  for (const script::Command& one : commands) {
-    alone = play_again(course, {one}, has_budget, &looks) && alone;
-    if (looks > kMaxProgressCallbacks) break;
-    look_whether_done(course, &one == &commands.back(), done);
-  }
-  if (looks > kMaxProgressCallbacks) {
-    task.max_points = conditions.open.size() + course.parts()[part].limits.size();
-    task.lost.push_back(
-        {"Stopped: replaying this part's commands exceeded the grader's time limit.", 0});
-    weigh(task, course.parts()[part].points);
-    return out;
-  }
-  task.end = end_of(run.timeline());
-  grade_goals(course, from, conditions, done.has_value(), task);
-  grade_limits(course, done, task);
-  const auto tried = grade_trials(course, task);
-  if (!tried) return fail(tried.error());
-  weigh(task, course.parts()[part].points);
+  const auto answers_of = [&](const std::vector<script::Command>& lines) {
+    std::vector<QuestionGrade> all = grade_answers(start->questions, lines, as_written);
+    for (std::size_t i = 0; i < all.size(); ++i)
+      weigh(all[i], question_worth(course.parts()[part], i, 0));
+    return all;
+  };
+  auto task = replay_task(course, commands);
+  if (!task) return fail(task.error());
+  AttemptGrade out{.questions = answers_of(commands), .task = std::move(task->at_end)};
   if (commands.empty()) out.lose_all("This part was not attempted.");
-  if (!alone) out.lose_all("This part was solved with `show me`.");
+  const auto shown = std::ranges::find_if(commands, is_show_me);
+  if (shown != commands.end()) out.lose_all("This part was solved with `show me`.");
+  if (shown != commands.end() && course.keeps_earned_points()) {
+    std::vector<QuestionGrade> own = answers_of({commands.begin(), shown});
+    for (std::size_t i = 0; i < own.size(); ++i) {
+      if (own[i].is_answered) out.questions[i] = std::move(own[i]);
+    }
+  }
+  if (PartGrade& before = task->before_starting_over; before.points > out.task.points) {
+    // Its steps are on a branch that the attempt has left.
+    for (LostPoint& one : before.lost) one.step = 0;
+    out.task = std::move(before);
+  }
   return out;
 }
 
@@ -295,11 +344,19 @@ void add_earlier(AttemptGrade earlier, bool keeps_first_answers, AttemptGrade& b
     // Between equal scores, prefer the one with an explanation.
     const bool says_more = then.points == now.points && now.lost.empty() && !then.lost.empty();
     const bool is_better = then.points > now.points || says_more;
+    // Neither of two attempts with the same number came first.
+    const bool is_level = now.is_answered && now.attempt == then.attempt;
+    if (keeps_first_answers && is_level && !is_better) continue;
     Prediction first = then.prediction.answer.empty() ? now.prediction : then.prediction;
     if (keeps_first_answers ? then.is_answered : is_better) now = std::move(then);
     now.prediction = std::move(first);
   }
   if (earlier.task.points > best.task.points) best.task = std::move(earlier.task);
+}
+
+std::string voided_answer(const QuestionGrade& question) {
+  return "An answer earns nothing, because of the attempt in which it was given. " +
+         question.voided;
 }
 
 PartGrade as_part(AttemptGrade grade, const std::string& name) {
@@ -310,6 +367,11 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
     out.points += one.points;
     out.max_points += one.max_points;
     if (!one.prediction.question.empty()) out.predictions.push_back(std::move(one.prediction));
+    // The task's points may come from another attempt, and then its reasons do not explain the question's.
+    const bool is_said = std::ranges::count(out.lost, one.voided, &LostPoint::why) > 0 ||
+                         std::ranges::count(lost, voided_answer(one), &LostPoint::why) > 0;
+    if (!one.voided.empty() && one.max_points > 0 && !is_said)
+      lost.push_back({voided_answer(one), 0});
     std::ranges::move(one.lost, std::back_inserter(lost));
   }
   std::ranges::move(out.lost, std::back_inserter(lost));
@@ -326,6 +388,7 @@ Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRe
     auto one = grade_attempt(courses, part, attempts[number - 1]);
     if (!one) return fail(one.error());
     if (credit == AnswerCredit::Any) one->credit_wrong_answers();
+    for (QuestionGrade& question : one->questions) question.attempt = attempts[number - 1].number;
     if (number < attempts.size()) one->task.attempt = number;
     if (best) add_earlier(std::move(*one), keeps_first_answers, *best);
     if (!best) best = std::move(*one);
@@ -369,12 +432,11 @@ bool play_again(LabProgress& course, const std::vector<script::Command>& command
                 script::Interpreter::LookUp look_up, void* whose) {
   bool alone = true;
   for (const script::Command& command : commands) {
-    const script::Arguments* show = script::arguments_of(command.body, "show");
     script::Interpreter& run = course.session().interpreter();
     run.set_look_up(look_up, whose);
     if (script::arguments_of(command.body, "again") != nullptr) {
       course.again();
-    } else if (show != nullptr && show->has("me")) {
+    } else if (is_show_me(command)) {
       alone = false;
     } else if (is_command(command.body, {"snapshot"}) && course.allows(command)) {
       // Without capabilities, the file goes to a temporary directory, from which it can be restored.

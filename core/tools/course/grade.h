@@ -8,7 +8,8 @@
 //
 // Across attempts, the best result of the task counts, so retrying costs nothing. Of the answers to a question, the
 // first counts, or the best in a lab without hints (LabProgress::keeps_first_answers). `points` rescales a score.
-// An attempt that was edited by hand earns nothing.
+// An attempt keeps what it had earned before an `again` or a `show me`, and earns nothing after `show me`. An attempt
+// that was edited by hand earns nothing.
 //   invariant: the same lab and record give the same grade, and grading has no effect on the host.
 #pragma once
 

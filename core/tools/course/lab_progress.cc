@@ -84,6 +84,7 @@ Result<LabProgress> LabProgress::open_as_in(std::string_view release, std::strin
   LabProgress out(std::move(*play), std::move(title), std::move(*parts));
   out.edition_ = edition;
   if (model <= server::server_model_of("0.4.3")) out.rule_ = TaskRule::TypedLines;
+  out.keeps_earned_points_ = model > server::server_model_of("0.4.5");
   out.variation_ = variation;
   out.file_ = *file;
   out.worlds_ = student_in(*file).value_or(std::string(student));

@@ -69,6 +69,8 @@ class LabProgress {
   bool has_hints() const;
   // Whether only the first answer to a question counts. Labs in the format without hints count the best one.
   bool keeps_first_answers() const { return has_hints() || edition_ > 1; }
+  // Whether an attempt keeps what it earned before `again` or `show me`. Up to release 0.4.5, it did not.
+  bool keeps_earned_points() const { return keeps_earned_points_; }
 
   // The current part, counted from 0.
   std::size_t part() const { return part_; }
@@ -163,6 +165,7 @@ class LabProgress {
   std::size_t part_ = 0;
   std::uint32_t edition_ = 1;
   TaskRule rule_ = TaskRule::AllEffects;
+  bool keeps_earned_points_ = true;
   std::string tried_;  // the invariants that were last tried, as text
   Result<std::vector<TrialResult>> verdicts_;
 };

@@ -1,9 +1,9 @@
 #include "course/lab_record.h"
 
 #include <algorithm>
+#include <functional>
 #include <ranges>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include "base/assert.h"
@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/lab_record_format.h"
+#include "course/record_combining.h"
 #include "course/record_integrity.h"
 #include "platform/destination.h"
 #include "platform/files.h"
@@ -23,22 +24,6 @@
 namespace orrery::course {
 
 namespace {
-
-constexpr std::size_t kMaxAttempts = 16;
-
-// Drops the earlier attempt with the least work, sparing those that completed the task while others remain. An
-// older edition's attempts go last, because the student cannot make them again.
-void forget_one(std::vector<Attempt>& attempts) {
-  const auto worth = [&](const Attempt& one) {
-    return std::tuple(one.edition != attempts.back().edition, one.is_reached, one.commands.size());
-  };
-  attempts.erase(std::ranges::min_element(attempts.begin(), attempts.end() - 1, {}, worth));
-}
-
-bool asks_for_solution(const script::Command& command) {
-  const script::Arguments* show = script::arguments_of(command.body, "show");
-  return show != nullptr && show->has("me");
-}
 
 // An unreadable record is never overwritten. Moves it away and returns its new path.
 Result<std::string> put_aside(const std::string& file) {
@@ -56,30 +41,6 @@ std::string lines_digest(const std::vector<script::Command>& commands) {
   return text("{:08x}", script::low_digest(digest_bytes(lines)));
 }
 
-// Applies what changed from `before` to `now` to the part as it is in the file.
-void merge_part(const PartRecord& before, const PartRecord& now, PartRecord& in_file) {
-  std::vector<Attempt> added = now.attempts;
-  std::vector<Attempt>& all = in_file.attempts;
-  for (const Attempt& old : before.attempts) {
-    if (const auto same = std::ranges::find(added, old); same != added.end()) {
-      added.erase(same);
-      continue;
-    }
-    // The attempt has grown or was dropped. Commands read from the file have other places, so compare their text.
-    const std::string lines = lines_digest(old.commands);
-    const auto newest_first = all | std::views::reverse;
-    const auto stale = std::ranges::find_if(newest_first, [&](const Attempt& one) {
-      return one.worlds == old.worlds && one.edition == old.edition &&
-             lines_digest(one.commands) == lines;
-    });
-    if (stale != newest_first.end()) all.erase(std::next(stale).base());
-  }
-  all.insert(all.end(), added.begin(), added.end());
-  while (all.size() > kMaxAttempts) forget_one(all);
-  in_file.tried += now.tried - before.tried;
-  in_file.hints += now.hints - before.hints;
-}
-
 // What the file holds at this moment. A missing, empty or damaged file holds nothing.
 Result<RecordText> current_record(const std::string& file) {
   if (!platform::file_exists(file)) return RecordText();
@@ -89,6 +50,31 @@ Result<RecordText> current_record(const std::string& file) {
   if (auto read = read_record(file, *bytes)) return read;
   const auto aside = put_aside(file);
   return aside ? Result<RecordText>(RecordText()) : fail(aside.error());
+}
+
+// Writes what `updated` returns, while no other process updates the file.
+Result<void> update_record(const std::string& file,
+                           const std::function<Result<RecordText>()>& updated) {
+  const std::string folder = platform::folder_of(file);
+  if (!folder.empty()) {
+    if (const auto made = platform::make_folder(folder); !made) return made;
+  }
+  return platform::with_lock_on(file, [&]() -> Result<void> {
+    const auto all = updated();
+    if (!all) return fail(all.error());
+    // The script form has room for one lab only. Readers recognize JSON under any name.
+    if (file.ends_with(".json") || all->labs.size() != 1)
+      return platform::write_file(file, to_json(*all));
+    const auto& [lab, parts] = *all->labs.begin();
+    return platform::write_file(file, to_script(lab, all->student, parts));
+  });
+}
+
+// A missing file holds no work.
+Result<StoredRecord> stored_in(const std::string& file) {
+  auto bytes = platform::file_exists(file) ? platform::read_file(file) : std::string();
+  if (!bytes) return fail(bytes.error());
+  return StoredRecord{file, std::move(*bytes)};
 }
 
 }  // namespace
@@ -127,7 +113,6 @@ Result<LabRecord> LabRecord::read(std::string file, std::string_view bytes, std:
     auto own = out.others_.extract(name);
     if (!own.empty()) out.parts_ = std::move(own.mapped());
   }
-  out.saved_ = out.parts_;
   return out;
 }
 
@@ -151,87 +136,99 @@ Result<LabRecord> LabRecord::open_default(const std::string& lab, std::string& w
   if (!out || file.empty() || !out->parts_.empty() || !platform::file_exists(old_file)) return out;
   auto old = open(old_file);
   if (old) out->parts_ = std::move(old->parts_);
-  out->saved_ = out->parts_;
   return out;
 }
 
 void LabRecord::begin(std::size_t part, std::string worlds, std::uint32_t edition) {
+  parts_ = all_parts();
   part_ = part;
-  edition_ = edition;
-  worlds_ = std::move(worlds);
-  is_fresh_ = true;
+  current_ = {.worlds = std::move(worlds), .edition = edition};
+}
+
+bool LabRecord::resume(const Attempt& attempt) {
+  const bool is_alike = attempt.release == release() && attempt.worlds == current_.worlds &&
+                        attempt.edition == current_.edition;
+  if (!is_alike || integrity_of(part_, attempt) != Integrity::Intact) return false;
+  parts_ = all_parts();
+  current_ = attempt;
+  return true;
 }
 
 void LabRecord::add(const std::string& line) {
   auto command = script::parse_command_text("", line);
   check(command.has_value(), "a command's line can be read again");
-  PartRecord& record = parts_[part_];
-  if (std::exchange(is_fresh_, false)) {
-    record.attempts.push_back(
-        {.worlds = worlds_, .release = std::string(release()), .edition = edition_});
-    if (record.attempts.size() > kMaxAttempts) forget_one(record.attempts);
-    ++record.tried;
+  if (current_.commands.empty()) {
+    for (const Attempt& one : part(part_).attempts) {
+      if (one.edition == current_.edition) current_.number = std::max(current_.number, one.number);
+    }
+    ++current_.number;
+    current_.owner = student_;
+    current_.release = release();
+    current_.worlds = current_.worlds.value_or("");
   }
-  if (asks_for_solution(*command)) ++record.hints;
-  Attempt& now = record.attempts.back();
-  now.checksum = checksum_with(part_, now, *command);
-  now.commands.push_back(std::move(*command));
+  current_.checksum = checksum_with(part_, current_, *command);
+  current_.commands.push_back(std::move(*command));
+  current_.end.clear();
   is_changed_ = true;
 }
 
 void LabRecord::reach() {
-  PartRecord& record = parts_[part_];
-  if (is_fresh_ || record.attempts.empty()) return;
-  Attempt& now = record.attempts.back();
-  is_changed_ = is_changed_ || !now.is_reached;
-  now.is_reached = true;
+  if (current_.commands.empty() || current_.is_reached) return;
+  current_.is_reached = true;
+  is_changed_ = true;
 }
 
 void LabRecord::note_end(const std::string& end) {
-  const auto now = parts_.find(part_);
-  const bool has_lines = !is_fresh_ && now != parts_.end() && !now->second.attempts.empty();
-  if (!has_lines) return;
-  Attempt& last = now->second.attempts.back();
-  last.end = end.empty() ? "" : text("{} {}", end, lines_digest(last.commands));
+  if (current_.commands.empty()) return;
+  current_.end = end.empty() ? "" : text("{} {}", end, lines_digest(current_.commands));
   is_changed_ = true;
 }
 
 Result<void> LabRecord::save() {
   if (!is_changed_) return {};
-  const std::string folder = platform::folder_of(file_);
-  if (!folder.empty()) {
-    const auto made = platform::make_folder(folder);
-    if (!made) return made;
+  const auto saved = update_record(file_, [this]() -> Result<RecordText> {
+    auto all = current_record(file_);
+    if (!all) return all;
+    parts_ = combine(all_parts(), only_lab(*all, lab_).labs[lab_]);
+    all->labs.erase("");
+    if (!student_.empty()) all->student = student_;
+    return combine(std::move(*all), {.labs = {{lab_, parts_}}});
+  });
+  is_changed_ = !saved;
+  return saved;
+}
+
+void LabRecord::refresh() {
+  if (file_.empty()) return;
+  if (const auto stored = open(file_, lab_)) parts_ = combine(std::move(parts_), stored->parts_);
+}
+
+Result<void> LabRecord::copy_to(const std::string& file) const {
+  const RecordText own{.student = student_, .labs = {{lab_, all_parts()}}};
+  return update_record(file, [&]() -> Result<RecordText> {
+    const auto there = stored_in(file);
+    if (!there) return fail(there.error());
+    return combine_stored({*there, {file_, to_json(own)}});
+  });
+}
+
+PartRecords LabRecord::all_parts() const {
+  PartRecords out = parts_;
+  if (!current_.commands.empty()) out[part_] = part(part_);
+  return out;
+}
+
+std::string LabRecord::other_owner(const std::string& student) const {
+  for (const auto& [_, part] : parts_) {
+    for (const Attempt& one : part.attempts) {
+      if (!one.owner.empty() && one.owner != student) return one.owner;
+    }
   }
-  const auto merged = platform::with_lock_on(file_, [this] { return merge_into_file(); });
-  if (!merged) return merged;
-  saved_ = parts_;
-  is_changed_ = false;
   return {};
 }
 
-Result<void> LabRecord::merge_into_file() const {
-  auto all = current_record(file_);
-  if (!all) return fail(all.error());
-  std::erase_if(all->labs, [](const auto& lab) { return lab.second.empty(); });
-  // A script in the first format does not name its lab, and read() has taken it for this one.
-  if (!all->labs.contains(lab_)) all->labs.erase("");
-  PartRecords& in_file = all->labs[lab_];
-  for (const auto& [number, now] : parts_) {
-    const auto [part, is_new] = in_file.try_emplace(number, now);
-    const auto before = saved_.find(number);
-    if (is_new) continue;
-    merge_part(before == saved_.end() ? PartRecord() : before->second, now, part->second);
-  }
-  if (!student_.empty()) all->student = student_;
-  // The script form has room for one lab only. Readers recognize JSON under any name.
-  const bool is_json = file_.ends_with(".json") || all->labs.size() > 1;
-  return platform::write_file(file_,
-                              is_json ? to_json(*all) : to_script(lab_, all->student, in_file));
-}
-
 std::string LabRecord::what_instead() const {
-  if (!parts_.empty() || others_.empty()) return {};
+  if (!is_empty() || others_.empty()) return {};
   std::string names;
   for (const auto& [name, _] : others_) names += (names.empty() ? "" : ", ") + name;
   return text("This file contains nothing for the lab {}: it is a record of {}.", lab_, names);
@@ -245,7 +242,7 @@ void LabRecord::take_unknown(const std::vector<std::string>& known) {
 }
 
 std::string LabRecord::worlds() const {
-  for (const auto& [_, part] : parts_) {
+  for (const auto& [_, part] : all_parts()) {
     for (const Attempt& one : part.attempts) {
       if (one.worlds) return *one.worlds;
     }
@@ -255,19 +252,13 @@ std::string LabRecord::worlds() const {
 
 void LabRecord::join(const LabRecord& other) {
   if (student_.empty()) student_ = other.student_;
-  for (const auto& [number, theirs] : other.parts_) {
-    PartRecord& own = parts_[number];
-    own.tried = std::max(own.tried, theirs.tried);
-    own.hints = std::max(own.hints, theirs.hints);
-    for (const Attempt& one : theirs.attempts) {
-      if (std::ranges::find(own.attempts, one) != own.attempts.end()) continue;
-      own.attempts.insert(own.attempts.begin(), one);
-    }
-  }
+  parts_ = combine(std::move(parts_), other.all_parts());
+  is_changed_ = true;
 }
 
 std::vector<std::uint32_t> LabRecord::editions() const {
   std::set<std::uint32_t> all;
+  if (!current_.commands.empty()) all.insert(current_.edition);
   for (const auto& [_, part] : parts_) {
     for (const Attempt& one : part.attempts) all.insert(one.edition);
   }
@@ -276,11 +267,11 @@ std::vector<std::uint32_t> LabRecord::editions() const {
 
 LabRecord LabRecord::of_edition(std::uint32_t edition) const {
   LabRecord out = *this;
+  out.begin(part_);
   const auto is_other = [&](const Attempt& one) { return one.edition != edition; };
   for (auto& [_, part] : out.parts_) {
     for (const Attempt& one : part.attempts | std::views::filter(is_other)) {
-      const auto shown = std::ranges::count_if(one.commands, asks_for_solution);
-      part.hints -= std::min(part.hints, static_cast<std::uint32_t>(shown));
+      part.hints -= std::min(part.hints, solutions_shown(one));
       part.tried -= std::min(part.tried, 1U);
     }
     std::erase_if(part.attempts, is_other);
@@ -290,7 +281,9 @@ LabRecord LabRecord::of_edition(std::uint32_t edition) const {
 
 PartRecord LabRecord::part(std::size_t part) const {
   const auto found = parts_.find(part);
-  return found == parts_.end() ? PartRecord() : found->second;
+  PartRecord stored = found == parts_.end() ? PartRecord() : found->second;
+  if (part != part_ || current_.commands.empty()) return stored;
+  return combine(part, std::move(stored), {.attempts = {current_}});
 }
 
 Attempt LabRecord::attempt(std::size_t part, std::size_t number) const {
@@ -311,6 +304,22 @@ Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string
   for (const Lab& one : all_labs()) known.push_back(one.name);
   out->take_unknown(known);
   return out;
+}
+
+Result<void> add_records(const std::string& file, const std::vector<std::string>& others,
+                         const std::string& student) {
+  std::vector<StoredRecord> all(1);
+  for (const std::string& other : others) {
+    auto bytes = platform::read_file(other);
+    if (!bytes) return fail(bytes.error());
+    all.push_back({other, std::move(*bytes)});
+  }
+  return update_record(file, [&]() -> Result<RecordText> {
+    auto there = stored_in(file);
+    if (!there) return fail(there.error());
+    all.front() = std::move(*there);
+    return combine_stored(all, student);
+  });
 }
 
 std::string default_record_path() {

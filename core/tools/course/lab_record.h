@@ -1,6 +1,6 @@
 // LabRecord stores what a student typed in each part of a lab, the number of attempts and where help was used. The
 // command lines and the student's variant are enough to reproduce each run. Restarting a part adds an attempt and
-// keeps the earlier ones.
+// keeps the earlier ones, and saving adds to what the file holds (record_combining.h).
 #pragma once
 
 #include <algorithm>
@@ -32,6 +32,10 @@ struct Attempt {
   std::string end = {};
   std::string checksum = {};  // see record_integrity.h; empty in records of release 0.1
   std::uint32_t edition = 1;  // of the lab; see lab_editions.h
+  // One more than the highest that its writer knew in this part and edition. Attempts with the same number were made
+  // without knowledge of each other, such as on two computers.
+  std::uint32_t number = 0;
+  std::string owner = {};  // the student's ID; empty if none was given
 
   bool led_to(std::string_view there) const { return end.starts_with(there); }
   // Whether the lines match the digest in `end`.
@@ -71,13 +75,20 @@ class LabRecord {
 
   // Attributes the following lines to this part, counted from 0, in the variant of the student `worlds`.
   void begin(std::size_t part, std::string worlds = {}, std::uint32_t edition = 1);
+  // Makes the following lines continue an attempt at the part that was begun. Returns false, and changes nothing, if
+  // the attempt was edited, or made in another variant or release.
+  bool resume(const Attempt& attempt);
   void add(const std::string& line);
   void reach();
   // Records the state that the lines have reached. Empty means that a replay would end elsewhere.
   void note_end(const std::string& end);
-  // Merges the changes since the last save into the file, which other terminals may be writing too. Creates folders
+  // Adds this record to the file, which others may be writing too, and takes in what they have added. Creates folders
   // as needed. Writes nothing if nothing was added.
   Result<void> save();
+  // Takes in what others have added to the file. A file that cannot be read adds nothing.
+  void refresh();
+  // Adds this lab's work to another file, such as one to hand in. Errors: the file is not this student's record.
+  Result<void> copy_to(const std::string& file) const;
 
   const std::string& file() const { return file_; }
 
@@ -85,9 +96,12 @@ class LabRecord {
   const std::string& student() const { return student_; }
   void set_student(std::string id) { student_ = std::move(id); }
 
+  // The ID of another student who has worked on this lab in this record. Empty if there is none.
+  std::string other_owner(const std::string& student) const;
+
   // The variant of the first attempt. For the first record format, it is the student's own.
   std::string worlds() const;
-  // Merges another record of the same student, as attempts before the latest.
+  // Adds the work of another record of the same student.
   void join(const LabRecord& other);
 
   // The editions of the lab in which attempts were made, newest first.
@@ -96,7 +110,7 @@ class LabRecord {
   LabRecord of_edition(std::uint32_t edition) const;
 
   PartRecord part(std::size_t part) const;
-  bool is_empty() const { return parts_.empty(); }
+  bool is_empty() const { return parts_.empty() && current_.commands.empty(); }
   // `number` counts from 1, and 0 is the latest. Returns an empty attempt if there is none.
   Attempt attempt(std::size_t part, std::size_t number = 0) const;
   std::vector<script::Command> commands_of(std::size_t part, std::size_t attempt = 0) const {
@@ -111,24 +125,26 @@ class LabRecord {
  private:
   LabRecord(std::string file, std::string lab) : file_(std::move(file)), lab_(std::move(lab)) {}
 
-  Result<void> merge_into_file() const;
+  PartRecords all_parts() const;
 
   std::string file_;
   std::string lab_;
   std::string student_;
-  PartRecords parts_;
-  PartRecords saved_;  // parts_ as of the last read or save
+  PartRecords parts_;  // may have an older version of current_, or none
   std::map<std::string, PartRecords> others_;
   std::size_t part_ = 0;
-  std::string worlds_;
-  std::uint32_t edition_ = 1;
-  bool is_fresh_ = true;  // no line was added to the part yet
+  Attempt current_;  // at part_; it gets its number with its first line
   bool is_changed_ = false;
 };
 
 // The file's record of this lab, even if a starter package was used under another folder name.
 Result<LabRecord> record_of(const Lab& lab, const std::string& file);
 Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string_view bytes);
+
+// Adds other files' records to the one in `file`, which is created if it is missing. Nothing is written unless all can be
+// read. For `student`, see combine_stored().
+Result<void> add_records(const std::string& file, const std::vector<std::string>& others,
+                         const std::string& student);
 
 // The default path of the user's record. Empty if there is no home directory.
 std::string default_record_path();

@@ -21,6 +21,9 @@ namespace {
 constexpr std::string_view kPart = "# Part ";
 constexpr std::string_view kLab = "# Lab:";
 constexpr std::string_view kStudent = "# Student:";
+constexpr std::string_view kAttempt = "# Attempt:";
+constexpr std::string_view kOwner = "# Owner:";
+constexpr std::string_view kReached = "# Reached";
 constexpr std::string_view kWorlds = "# Worlds:";
 constexpr std::string_view kRelease = "# Release:";
 constexpr std::string_view kEdition = "# Edition:";
@@ -28,10 +31,7 @@ constexpr std::string_view kEndMarker = "# End:";
 constexpr std::string_view kChecksum = "# Checksum:";
 constexpr std::string_view kBefore = " before ";
 
-// The first format has no version number. The third adds editions, and is written only for a record that needs it,
-// because a release that ignored them would grade the attempts by the wrong lab.
-constexpr std::uint64_t kFormat = 3;
-constexpr std::uint64_t kFormatWithoutEditions = 2;
+constexpr std::uint64_t kFormat = 4;  // the first format has no version number
 constexpr const char* kFormatName = "format";
 
 // A multi-line command ends at a blank line.
@@ -74,7 +74,7 @@ std::optional<RecordFact> record_fact(std::string_view name) {
   out.what = name.substr(what + 1);
   const auto named = count_from_one(name.substr(part + 1, what - part - 1));
   const bool is_known = is_one_of(out.what, {"end", "lines", "tried", "hints", "reached", "worlds",
-                                             "release", "checksum", "edition"});
+                                             "release", "checksum", "edition", "number", "owner"});
   if (!named || !is_known) return std::nullopt;
   out.part = *named - 1;
   out.lab = name.substr(0, part);
@@ -142,15 +142,17 @@ std::string text_field(const Json& value) {
 Result<void> take_fact(const RecordFact& fact, const Json& object, const std::string& name,
                        const std::string& file, PartRecord& part, Attempt& out) {
   const Json& value = *json_member(object, name);
-  if (is_one_of(fact.what, {"reached", "edition", "tried", "hints"})) {
+  if (is_one_of(fact.what, {"reached", "edition", "number", "tried", "hints"})) {
     const auto count = count_field(file, name, value);
     if (!count) return fail(count.error());
     if (fact.what == "reached") out.is_reached = *count != 0;
     if (fact.what == "edition") out.edition = std::max(*count, 1U);
+    if (fact.what == "number") out.number = *count;
     if (fact.what == "tried") part.tried = *count;
     if (fact.what == "hints") part.hints = *count;
   }
   if (fact.what == "worlds") out.worlds = text_field(value);
+  if (fact.what == "owner") out.owner = text_field(value);
   if (fact.what == "release") out.release = text_field(value);
   if (fact.what == "end") out.end = end_in(text_field(value));
   if (fact.what == "checksum") out.checksum = text_field(value);
@@ -159,6 +161,15 @@ Result<void> take_fact(const RecordFact& fact, const Json& object, const std::st
   if (!commands) return fail(commands.error());
   out.commands = std::move(*commands);
   return {};
+}
+
+// Before format 4, the attempts had no numbers and were listed in the order in which they were made.
+void number_by_position(std::vector<Attempt>& attempts) {
+  std::map<std::uint32_t, std::uint32_t> highest;  // by edition
+  for (Attempt& one : attempts) {
+    if (one.number == 0) one.number = highest[one.edition] + 1;
+    highest[one.edition] = std::max(highest[one.edition], one.number);
+  }
 }
 
 std::string why_no_record(const std::string& file, const Json& parsed) {
@@ -186,6 +197,7 @@ Result<RecordText> read_json(const std::string& file, std::string_view input) {
   RecordText out;
   std::map<std::pair<std::string, std::size_t>, std::map<std::size_t, Attempt>> attempts;
   for (const auto& [name, value] : object.items()) {
+    if (name == kFormatName) continue;
     if (name == "student") {
       out.student = text_field(value);
       continue;
@@ -206,6 +218,7 @@ Result<RecordText> read_json(const std::string& file, std::string_view input) {
     for (auto& [_, one] : all) to.push_back(std::move(one));
     if (!latest.empty()) to.push_back(std::move(latest.mapped()));
     std::erase_if(to, [](const Attempt& one) { return one.commands.empty(); });
+    number_by_position(to);
   }
   return out;
 }
@@ -230,6 +243,7 @@ class ScriptReader {
     }
     for (auto& [_, part] : parts_) {
       part.tried = static_cast<std::uint32_t>(part.attempts.size());
+      number_by_position(part.attempts);
     }
     return RecordText{.student = student_, .labs = {{lab_, std::move(parts_)}}};
   }
@@ -246,8 +260,15 @@ class ScriptReader {
     if (comment.starts_with(kPart)) {
       std::from_chars(comment.data() + kPart.size(), comment.data() + comment.size(), part_);
     }
-    const auto worlds = fact(kWorlds);
-    if (worlds && part_ > 0) parts_[part_ - 1].attempts.push_back({.worlds = worlds});
+    if (const auto written = fact(kAttempt)) {
+      const auto number = count_in_record(text("{}: \"# Attempt\"", file), *written);
+      if (!number) return fail(number.error());
+      next_attempt().number = *number;
+    }
+    // Before format 4, this line began an attempt.
+    if (const auto worlds = fact(kWorlds)) next_attempt().worlds = worlds;
+    if (const auto owner = fact(kOwner)) attempt().owner = *owner;
+    if (comment == kReached) attempt().is_reached = true;
     if (const auto release = fact(kRelease)) attempt().release = *release;
     if (const auto edition = fact(kEdition)) {
       const auto number = count_in_record(text("{}: \"# Edition\"", file), *edition);
@@ -263,6 +284,11 @@ class ScriptReader {
     std::vector<Attempt>& all = parts_[part_ == 0 ? 0 : part_ - 1].attempts;
     if (all.empty()) all.emplace_back();
     return all.back();
+  }
+
+  Attempt& next_attempt() {
+    if (!attempt().commands.empty()) parts_[part_ == 0 ? 0 : part_ - 1].attempts.emplace_back();
+    return attempt();
   }
 
   std::string lab_;
@@ -290,7 +316,8 @@ void add_attempt_members(const std::string& prefix, const std::vector<Attempt>& 
     if (one.worlds) all[key("worlds")] = json_string(*one.worlds);
     if (!one.release.empty()) all[key("release")] = json_string(one.release);
     if (one.edition > 1) all[key("edition")] = std::to_string(one.edition);
-    if (one.edition > 1) all[kFormatName] = std::to_string(kFormat);
+    all[key("number")] = std::to_string(one.number);
+    if (!one.owner.empty()) all[key("owner")] = json_string(one.owner);
     if (!one.end.empty()) all[key("end")] = json_string(one.end);
     if (!one.checksum.empty()) all[key("checksum")] = json_string(one.checksum);
   }
@@ -311,8 +338,10 @@ std::string to_script(const std::string& lab, const std::string& student,
   if (!student.empty()) out += text("{} {}\n", kStudent, on_one_line(student));
   for (const auto& [part, record] : parts) {
     for (const Attempt& one : record.attempts) {
-      out += text("\n{}{}\n", kPart, part + 1);
+      out += text("\n{}{}\n{} {}\n", kPart, part + 1, kAttempt, one.number);
       if (one.worlds) out += text("{} {}\n", kWorlds, on_one_line(*one.worlds));
+      if (!one.owner.empty()) out += text("{} {}\n", kOwner, on_one_line(one.owner));
+      if (one.is_reached) out += text("{}\n", kReached);
       if (!one.release.empty()) out += text("{} {}\n", kRelease, one.release);
       if (one.edition > 1) out += text("{} {}\n", kEdition, one.edition);
       if (!one.end.empty()) out += text("{} {}\n", kEndMarker, one.end);
@@ -325,7 +354,7 @@ std::string to_script(const std::string& lab, const std::string& student,
 
 std::string to_json(const RecordText& record) {
   std::map<std::string, std::string> all = record.more;
-  all[kFormatName] = std::to_string(kFormatWithoutEditions);
+  all[kFormatName] = std::to_string(kFormat);
   if (!record.student.empty()) all["student"] = json_string(record.student);
   for (const auto& [lab, parts] : record.labs) {
     for (const auto& [number, part] : parts) {

@@ -1,7 +1,6 @@
 // Reads and writes lab records, either as one JSON object for all labs or as a script for one lab
-// (core/tools/course/RECORD.md). The JSON is flat, with one fact per key ("first-watch 2 lines"), so an older
-// release can read the keys that it knows. The script form lists each part's lines under "# Part 2", like a lab's own
-// script.
+// (RECORD.md). The JSON is flat, with one fact per key ("first-watch 2 lines"). The script
+// form lists each part's lines under "# Part 2", like a lab's own script.
 #pragma once
 
 #include <map>

@@ -143,11 +143,20 @@ std::optional<std::string> first_answer(const std::vector<script::Ask>& asks,
   std::vector<SeenQuestion> questions;
   questions.reserve(asks.size());
   for (const script::Ask& one : asks) questions.push_back({.ask = one, .as_written = {}});
+  std::optional<std::string> out;
+  std::uint32_t number = 0;
+  const auto points = [&](const std::string& one) {
+    return grade_answer(asks.back(), &one).points;
+  };
   for (const Attempt& attempt : record.attempts) {
+    if (out && attempt.number != number) break;
     const std::vector<std::string> answers = answers_in(attempt.commands);
-    if (const std::string* answer = by_question(questions, answers).back()) return *answer;
+    const std::string* answer = by_question(questions, answers).back();
+    if (answer == nullptr || (out && points(*answer) <= points(*out))) continue;
+    out = *answer;
+    number = attempt.number;
   }
-  return std::nullopt;
+  return out;
 }
 
 bool has_answers(const std::vector<script::Command>& commands) {

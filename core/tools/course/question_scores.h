@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,6 +35,8 @@ struct QuestionGrade {
   std::vector<LostPoint> lost = {};
   bool is_answered = false;    // or skipped, which also shows the answer
   Prediction prediction = {};  // its question is empty if the answer is not revealed
+  std::uint32_t attempt = 0;   // Attempt::number
+  std::string voided = {};     // why the whole attempt earns nothing, if it does not
 };
 
 // Returns one grade per question. `as_written` means that answers are choice numbers in script order.
@@ -42,6 +45,7 @@ std::vector<QuestionGrade> grade_answers(const std::vector<SeenQuestion>& questi
                                          bool as_written);
 
 // The answer that the student first gave to the last of these questions of a part, or kNoAnswer if it was skipped.
+// Of first answers that were given without knowledge of each other, the best counts.
 std::optional<std::string> first_answer(const std::vector<script::Ask>& asks,
                                         const PartRecord& record);
 

@@ -24,13 +24,8 @@ std::string without_spaces(std::string_view text) {
 
 // Reports whether the release that recorded the attempt writes commands as this one does.
 bool spells_commands_alike(const Attempt& attempt) {
-  return attempt.release == release() || attempt.release == "0.4.4" || attempt.release == "0.4.3" ||
-         attempt.release == "0.3.1" || attempt.release == "0.2.0";
-}
-
-bool is_show_me(const script::Command& command) {
-  const script::Arguments* show = script::arguments_of(command.body, "show");
-  return show != nullptr && show->has("me");
+  return attempt.release == release() || attempt.release == "0.4.5" || attempt.release == "0.4.4" ||
+         attempt.release == "0.4.3" || attempt.release == "0.3.1" || attempt.release == "0.2.0";
 }
 
 }  // namespace
@@ -59,6 +54,15 @@ Integrity integrity_of(std::size_t part, const Attempt& attempt) {
   return is_spelled_alike ? Integrity::Edited : Integrity::Unknown;
 }
 
+bool is_show_me(const script::Command& command) {
+  const script::Arguments* show = script::arguments_of(command.body, "show");
+  return show != nullptr && show->has("me");
+}
+
+std::uint32_t solutions_shown(const Attempt& attempt) {
+  return static_cast<std::uint32_t>(std::ranges::count_if(attempt.commands, is_show_me));
+}
+
 bool shows_solution(const Attempt& attempt) {
   return std::ranges::any_of(attempt.commands, is_show_me);
 }
@@ -68,7 +72,7 @@ bool lacks_show_me(const PartRecord& part) {
   for (const Attempt& one : part.attempts) {
     // The first record format kept only the latest attempt.
     if (!one.worlds) return false;
-    shown += static_cast<std::size_t>(std::ranges::count_if(one.commands, is_show_me));
+    shown += solutions_shown(one);
   }
   return part.tried <= part.attempts.size() && part.hints > shown;
 }

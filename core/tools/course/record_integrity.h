@@ -22,6 +22,9 @@ std::string checksum_with(std::size_t part, const Attempt& attempt, const script
 
 Integrity integrity_of(std::size_t part, const Attempt& attempt);
 
+// How often the attempt has `show me`.
+std::uint32_t solutions_shown(const Attempt& attempt);
+bool is_show_me(const script::Command& command);
 bool shows_solution(const Attempt& attempt);
 
 // Whether the record counts more uses of `show me` than its lines contain, although no attempt was dropped.

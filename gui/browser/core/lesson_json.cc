@@ -9,6 +9,7 @@
 #include "course/lab_catalog.h"
 #include "course/lab_completion.h"
 #include "course/question_scores.h"
+#include "course/record_combining.h"
 #include "course/tracks.h"
 #include "course/withheld_points.h"
 #include "gui/browser/core/page_files.h"
@@ -19,7 +20,7 @@
 namespace orrery::browser {
 namespace {
 
-// The record's name among the page's in-memory files.
+// What error messages call a record.
 constexpr const char* kRecordFile = "course.json";
 
 std::string answer_given(const gui::LabState& lab) {
@@ -205,8 +206,11 @@ Json open(PageSession& session, const Json& question) {
   const auto found = course::find_lab(question.at("lab").get<std::string>());
   if (!found) return {{"error", found.error().detail}};
   const auto record = question.value("record", std::string());
-  if (!record.empty()) page_files()[kRecordFile] = record;
-  const auto opened = session.open_lab(found->folder, gui::Stepping::Reader, kRecordFile);
+  // The lab that is open, which may be someone else's, must not write into the new record.
+  session.lab_player().keep_record();
+  const std::string file = found->record_name() + ".json";
+  if (!record.empty()) page_files()[file] = record;
+  const auto opened = session.open_lab(found->folder, gui::Stepping::Reader, file);
   if (!opened) return {{"error", opened.error().detail}};
   const std::vector<bool>& done = session.lab().done;
   const auto first_open = static_cast<std::size_t>(std::ranges::find(done, false) - done.begin());
@@ -229,6 +233,18 @@ Json parts_done_json(const course::Lab& lab, const Json& records) {
   Json out = Json::array();
   for (const bool is_done : course::parts_done_on_map(*progress, *record)) out.push_back(is_done);
   return out;
+}
+
+Json add_record(PageSession& session, const std::string& bytes) {
+  const course::LabRecord& own = session.lesson()->record;
+  const auto both = course::combine_stored(
+      {{kRecordFile, course::to_json({.student = own.student()})}, {"the record", bytes}});
+  const auto added = both.and_then([&](const course::RecordText& all) {
+    return course::LabRecord::read(kRecordFile, course::to_json(all), session.lab().record_name());
+  });
+  if (!added) return {{"error", added.error().detail}};
+  session.lab_player().add_record(*added);
+  return lab_state_json(session);
 }
 
 void answer_question(PageSession& session, const std::string& answer) {
@@ -258,10 +274,12 @@ Json lab_answer(PageSession& session, const Json& question) {
   }
   if (operation == "hint") session.lab_player().show_hint();
   if (operation == "show") session.lab_player().show_way();
+  if (operation == "add") return add_record(session, question.at("record").get<std::string>());
   if (operation == "grade") return grade_json(session);
   if (operation == "record") {
     session.lab_player().keep_record();
-    return {{"text", page_files().contains(kRecordFile) ? page_files()[kRecordFile] : ""}};
+    const std::string& file = session.lesson()->record.file();
+    return {{"text", page_files().contains(file) ? page_files()[file] : ""}};
   }
   if (operation == "leave") {
     // Steps that are not in the record keep the lab open.
@@ -269,6 +287,17 @@ Json lab_answer(PageSession& session, const Json& question) {
     return nullptr;
   }
   return lab_state_json(session);
+}
+
+Json combined_records(const Json& question) {
+  std::vector<course::StoredRecord> records;
+  for (const Json& one : question.at("records"))
+    records.push_back({"the record", one.get<std::string>()});
+  auto all = course::combine_stored(records, question.value("student", std::string()));
+  if (!all) return {{"error", all.error().detail}};
+  if (question.contains("lab"))
+    *all = course::only_lab(std::move(*all), question.at("lab").get<std::string>());
+  return {{"text", course::to_json(*all)}};
 }
 
 Json tracks_json(const Json& records) {

@@ -316,6 +316,7 @@ std::string answer(const Json& question) {
   if (name == "picture") return picture_answer(session(), question);
   if (name == "figure") return figure_answer(question);
   if (name == "source") return json_text(source_answer(question));
+  if (name == "combine") return json_text(combined_records(question));
   if (name == "moment") return moment_answer(question);
   for (const std::span<const FactRow> some :
        {std::span<const FactRow>(kActs), facts(), debugger_facts(), document_facts(), why_facts(),

@@ -24,7 +24,8 @@ const std::vector<HelpRow> kHelp{
      "check-db "
      "snapshot monitor serve etcd"},
     {"play", "WHAT --part --save --json --quiet --strict --rewrite --trust"},
-    {"lab", "WHAT --part --save --record --step --attempt --student check new starter"},
+    {"lab",
+     "WHAT --part --save --record --hand-in --add --step --attempt --student check new starter"},
     {"lab check", "LAB --all --variants --faults"},
     {"lab new", "NAME"},
     {"lab starter", "LAB TO --student --for --github"},

@@ -12,6 +12,7 @@
 
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/temp_directory.h"
 #include "source_dir.h"
 
 namespace orrery {
@@ -30,7 +31,11 @@ inline ProcessResult orrery(const std::string& arguments, const std::string& inp
   const std::string in = scratch("in");
   const std::string err = scratch("err");
   EXPECT_TRUE(platform::write_file(in, input));
-  const std::string line = text("cd '{}' && '{}' {} <'{}' 2>'{}'", ORRERY_SOURCE_DIR,
+  // Each lab is done by a new student, without a record.
+  const platform::TempDirectory home;
+  const bool is_lab = arguments.starts_with("lab") || arguments.starts_with("play ");
+  const std::string data = is_lab ? text("XDG_DATA_HOME='{}' ", home.folder()) : "";
+  const std::string line = text("cd '{}' && {}'{}' {} <'{}' 2>'{}'", ORRERY_SOURCE_DIR, data,
                                 ORRERY_PROGRAM, arguments, in, err);
   ProcessResult result;
   std::FILE* pipe = ::popen(line.c_str(), "r");

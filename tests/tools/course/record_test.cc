@@ -231,7 +231,7 @@ TEST_F(Records, Format1EarnsFullPointsForItsSolvedParts) {
   }
 }
 
-TEST_F(Records, Format1KeepsItsPointsAndAttemptCountWhenRewrittenAsFormat2) {
+TEST_F(Records, Format1KeepsItsPointsAndAttemptCountWhenRewritten) {
   ASSERT_TRUE(fs::copy_file(kRecords + "first-format.json", home_ + "course.json"));
   const Grade before = graded(record());
   LabRecord mine = record();
@@ -240,7 +240,7 @@ TEST_F(Records, Format1KeepsItsPointsAndAttemptCountWhenRewrittenAsFormat2) {
   ASSERT_TRUE(mine.save());
 
   const std::string json = *platform::read_file(home_ + "course.json");
-  EXPECT_NE(json.find("\"format\": 2"), std::string::npos) << json;
+  EXPECT_NE(json.find("\"format\": 4"), std::string::npos) << json;
   const Grade after = graded(record());
   EXPECT_EQ(after.parts[0].points, before.parts[0].points);
   EXPECT_EQ(after.parts[3].points, before.parts[3].points);
@@ -310,7 +310,7 @@ TEST_F(Records, AreStillReadWithNonBreakingSpacesAndSurroundingWhitespace) {
 }
 
 TEST_F(Records, ARecordOfANewerReleaseIsNotOverwritten) {
-  const std::string newer = "{\"format\": 4, \"first-watch 1 lines\": \"put a 1\\n\"}";
+  const std::string newer = "{\"format\": 5, \"first-watch 1 lines\": \"put a 1\\n\"}";
   ASSERT_TRUE(platform::write_file(home_ + "course.json", newer));
   std::string output;
   auto mine = LabRecord::open_own(home_ + "course.json", "first-watch", output);
@@ -342,7 +342,7 @@ TEST_F(Records, TwoTerminalsKeepEachOthersAttempts) {
     ASSERT_EQ(all.part(0).attempts.size(), 2U) << name;
     EXPECT_EQ(all.part(0).tried, 2U) << name;
     EXPECT_EQ(script::to_text(all.commands_of(0, 1).back().body), R"(put "b\xff" 2)");
-    EXPECT_EQ(script::to_text(all.commands_of(0).back().body), "put a 2");
+    EXPECT_EQ(script::to_text(all.commands_of(0, 2).back().body), "put a 2");
     EXPECT_EQ(all.commands_of(1).size(), 1U) << name;
     EXPECT_EQ(open("voting").commands_of(0).size(), 1U) << name;
   }

@@ -44,8 +44,14 @@ void add_lab_commands(ProgramCommands& all) {
                       "On exit, save the simulation run to this file (*.orrery)");
   command->add_option(
       "--record", options.record,
-      "Save your commands to this file for `orrery grade`. Without this option, an interactive "
-      "session is saved to orrery/course.json in your user data directory");
+      "Keep your work in this file, instead of orrery/course.json in your user data directory");
+  command->add_option("--hand-in", options.hand_in,
+                      "Write your work on the lab so far to this file, for your teacher, and exit");
+  command
+      ->add_option("--add", options.added,
+                   "Add the work in this record to your own, such as work from the web app or "
+                   "another computer. May be repeated")
+      ->allow_extra_args(false);
   command->add_option("--step", options.step,
                       "Replay your saved work on a lab part, up to this simulation step. Choose "
                       "the part with --part");

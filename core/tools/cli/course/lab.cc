@@ -7,6 +7,7 @@
 #include "cli/commands.h"
 #include "cli/course/lab_evidence.h"
 #include "cli/course/lab_list.h"
+#include "cli/course/own_record.h"
 #include "cli/course/programming_task.h"
 #include "cli/print.h"
 #include "cli/repl.h"
@@ -191,8 +192,12 @@ class Lesson {
   // Returns true if an earlier attempt has answered the question for good.
   bool repeat_answer(const script::Ask& question) {
     questions_.push_back(question);
+    record_.refresh();
     const auto first =
-        course_.keeps_first_answers() ? course::first_answer(questions_, earlier_) : std::nullopt;
+        course_.keeps_first_answers()
+            ? course::first_answer(questions_,
+                                   record_.of_edition(course_.edition()).part(course_.part()))
+            : std::nullopt;
     if (!first) return false;
     const bool is_skipped = *first == course::kNoAnswer;
     out(course::question_text(question, terminal_style()));
@@ -475,23 +480,6 @@ class Lesson {
   bool leads_there_ = true;  // replaying the part's lines reaches the same state
 };
 
-// A record is kept in a terminal session, or when the user names a file.
-Result<course::LabRecord> record_of(const LabOptions& options) {
-  const auto lab = course::find_lab(options.what);
-  const std::string name = lab ? lab->record_name() : "";
-  std::string warning;
-  const bool is_typed = platform::is_terminal(platform::StandardStream::In) || options.step > 0;
-  const bool is_default =
-      options.record.empty() && lab && is_typed && !course::default_record_path().empty();
-  auto record = is_default ? course::LabRecord::open_default(name, warning)
-                           : course::LabRecord::open_own(options.record, name, warning);
-  if (!warning.empty()) err(warning);
-  const auto handed_to = lab ? course::student_in(lab->scenario()) : std::nullopt;
-  const std::string student = options.student.empty() ? handed_to.value_or("") : options.student;
-  if (record && !student.empty()) record->set_student(student);
-  return record;
-}
-
 std::string grade_command(const LabOptions& options, const course::LabRecord& record) {
   const auto lab = course::find_lab(options.what);
   if (!lab || record.file().empty()) return {};
@@ -528,9 +516,14 @@ Result<void> check_lab_outputs(const LabOptions& options) {
 }  // namespace
 
 int lab(const LabOptions& options) {
+  if (!options.added.empty()) {
+    if (const int status = add_to_own_record(options); status != kHolds) return status;
+    if (options.what.empty() && options.hand_in.empty()) return kHolds;
+  }
+  if (!options.hand_in.empty()) return hand_in_record(options);
   if (options.what.empty()) return list_labs();
   if (const auto writable = check_lab_outputs(options); !writable) return stopped(writable.error());
-  auto record = record_of(options);
+  auto record = own_record(options);
   if (!record) return stopped(record.error());
   auto course = options.step > 0 ? graded_course(options, *record)
                                  : course::LabProgress::open(options.what, record->student());

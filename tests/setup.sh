@@ -249,21 +249,32 @@ END
 # What clang uses of WebAssembly, as wasm-opt calls it.
 page_features=(exception-handling bulk-memory nontrapping-float-to-int sign-ext mutable-globals reference-types multivalue)
 
-# Pyodide runs students' Python programs in the web app.
-fetch_pyodide() {
-  local to=$root/build/pyodide version=314.0.8
+# Unpacks the npm package NAME of this VERSION into build/NAME.
+fetch_npm_package() {
+  local name=$1 version=$2 to=$root/build/$1
   if grep -qs "\"version\": \"$version\"" "$to/package.json"; then return; fi
-  say "fetching Pyodide (7 MB)"
+  say "fetching $name"
   rm -rf "$to"
   mkdir -p "$to"
-  (cd "$to" && npm pack --silent "pyodide@$version" >/dev/null && tar xzf pyodide-*.tgz --strip-components=1) ||
-    die "npm could not fetch pyodide@$version, which runs Python in the web app. Check \`npm ping\`, or unpack that package into $to"
+  (cd "$to" && npm pack --silent "$name@$version" >/dev/null && tar xzf "$name"-*.tgz --strip-components=1) ||
+    die "npm could not fetch $name@$version, which the web app needs. Check \`npm ping\`, or unpack that package into $to"
+}
+
+# markdown-it-py renders the site's pages. Its version is pinned, so that they are the same on every system.
+fetch_markdown_library() {
+  local to=$root/build/markdown-it version=3.0.0
+  if [ -d "$to/markdown_it_py-$version.dist-info" ]; then return; fi
+  rm -rf "$to"
+  python3 -m pip install --quiet --target "$to" "markdown-it-py==$version" >&2 ||
+    die "pip could not fetch markdown-it-py $version, which renders the site's pages"
 }
 
 # The module for browsers, and build/site with it.
 build_page() {
   fetch_llvm_sources
-  fetch_pyodide
+  fetch_npm_package pyodide 314.0.8 # runs students' Python programs
+  fetch_npm_package fflate 0.8.2    # reads and writes zip archives
+  fetch_markdown_library
   configure page "$root/build/page" -DORRERY_LLVM="$root/build/llvm" -DORRERY_STRICT=OFF >&2
   build "$root/build/page" orrery-page >&2
   local linked=$root/build/page/bin/orrery.wasm module=$root/build/page/orrery.wasm
@@ -271,7 +282,8 @@ build_page() {
     say "making the module smaller"
     wasm-opt -Os "${page_features[@]/#/--enable-}" "$linked" -o "$module"
   fi
-  python3 "$root/gui/browser/make_site.py" --pyodide "$root/build/pyodide" "$module" "$root/build/site" \
-    "$root/build/llvm/libcxxabi/LICENSE.TXT" \
+  PYTHONPATH=$root/build/markdown-it python3 "$root/gui/browser/make_site.py" \
+    --pyodide "$root/build/pyodide" --fflate "$root/build/fflate" "$module" "$root/build/site" \
+    "$root/build/llvm/libcxxabi/LICENSE.TXT" "$root/build/fflate/LICENSE" \
     /usr/share/doc/{libfmt-dev,libexpected-dev,nlohmann-json3-dev,wasi-libc,libjs-codemirror}/copyright
 }

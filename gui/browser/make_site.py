@@ -71,6 +71,13 @@ def editor_library(*modes: str) -> bytes:
     return minified(b"\n".join((CODEMIRROR / f"{name}.js").read_bytes() for name in names))
 
 
+def zip_library(fflate: Path) -> bytes:
+    """Only the two functions that zip.js calls, as the global `fflate`."""
+    entry = b"export { unzipSync, zipSync } from './esm/browser.js';"
+    command = ["esbuild", "--bundle", "--global-name=fflate"]
+    return subprocess.run(command, input=entry, cwd=fflate, stdout=subprocess.PIPE, check=True).stdout
+
+
 def packed(data: bytes) -> bytes:
     """libdeflate writes gzip that is 4 % smaller than zlib's."""
     return subprocess.run(["libdeflate-gzip", "-12", "-c"], input=data, capture_output=True, check=True).stdout
@@ -130,9 +137,11 @@ def main() -> None:
     parser.add_argument("site", type=Path, help="the folder to fill")
     parser.add_argument("licences", type=Path, nargs="+", help="of what is linked into the module")
     parser.add_argument("--pyodide", type=Path, help="the npm package; without it, the site runs no Python")
+    parser.add_argument("--fflate", type=Path, required=True, help="the npm package")
     options = parser.parse_args()
 
     files = {path.name: path.read_bytes() for path in (HERE / "page").iterdir() if path.suffix != ".ts"}
+    files["fflate.js"] = zip_library(options.fflate)
     files["index.html"] = with_inline_figures(files.pop("page.html").decode()).encode()
     files |= {name: minified(files[name]) for name in re.findall(r'<script src="([^"]+)">', files["index.html"].decode())}
     files["core.js"] = b"".join(path.read_bytes() for path in sorted(HERE.glob("worker/*.js"))) + files["core.js"]

@@ -11,11 +11,15 @@ const Files = {
     setTimeout(() => URL.revokeObjectURL(link.href), 10000);
   },
 
-  // As any editor saves it.
+  // UTF-8, or UTF-16 with a byte-order mark. Throws an error with a sentence for the user if it is neither.
   async read(file) {
     const bytes = new Uint8Array(await file.arrayBuffer());
     const code = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.slice(0, 2).join()] ?? 'utf-8';
-    return new TextDecoder(code).decode(bytes);
+    try {
+      return new TextDecoder(code, { fatal: true }).decode(bytes);
+    } catch {
+      throw new Error(`${file.name} is not UTF-8 text. Save it as UTF-8, and open it again.`);
+    }
   },
 
   choose(onFile) {

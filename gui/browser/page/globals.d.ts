@@ -176,8 +176,10 @@ interface PageApi {
 declare function arrangeChildren(parent: HTMLElement, children: HTMLElement[]): void;
 declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown, smallest?: number) => BoardApi;
 declare const Painter: new (look: object, mode: string, percent: number) => PainterApi;
-declare const Files: { save(name: string, text: BlobPart): void; read(file: Blob): Promise<string>;
+declare const Files: { save(name: string, text: BlobPart): void; read(file: File): Promise<string>;
   savePicture(name: string, painter: PainterApi, picture: Picture | null): void };
+declare const fflate: { zipSync(files: Record<string, Uint8Array>, options: { mtime: Date }): Uint8Array<ArrayBuffer>;
+  unzipSync(zip: Uint8Array, options: { filter(file: { name: string, size: number, originalSize: number }): boolean }): Record<string, Uint8Array<ArrayBuffer>> };
 declare const Console: { offerFocus(element: HTMLElement): void; typingEnded(): Promise<void> };
 declare const Words: { page(markdown: string): HTMLElement[] };
 declare const Core: { ofPage(): CoreApi };

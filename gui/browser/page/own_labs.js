@@ -1,10 +1,23 @@
 // Opens a lab that a teacher has written, from a zip archive of its folder or from its script alone. The browser keeps it for the next visit.
 /// <reference path="./globals.d.ts" />
-/* global crc32, Files, Kept, unzipped */
+/* global Files, Kept, unzipped */
 /* exported OwnLabs */
 'use strict';
 
 const kLargestLab = 4_000_000; // bytes
+
+/**
+ * Names a lab that has no folder. Students' records are kept under that name, so it must not change.
+ * @param {Uint8Array} bytes
+ */
+function crc32(bytes) {
+  let crc = ~0;
+  for (const byte of bytes) {
+    crc ^= byte;
+    for (let bit = 0; bit < 8; ++bit) crc = crc >>> 1 ^ (crc & 1 ? 0xedb88320 : 0);
+  }
+  return ~crc >>> 0;
+}
 
 const OwnLabs = {
   /** @param {string} text */
@@ -25,7 +38,7 @@ const OwnLabs = {
     if (!script) throw new Error(`${file.name}: expected a lab's folder with scenario.crank in this archive.`);
     const folder = script.slice(0, script.lastIndexOf('/') + 1);
     const inside = [...all].filter(([path]) => path.startsWith(folder));
-    const files = await Promise.all(inside.map(async ([path, blob]) => [path.slice(folder.length), await Files.read(blob)]));
+    const files = await Promise.all(inside.map(async ([path, blob]) => [path.slice(folder.length), await Files.read(new File([blob], path))]));
     return [folder.split('/').at(-2) ?? file.name.replace(/\.zip$/i, ''), Object.fromEntries(files)];
   },
 

@@ -157,7 +157,9 @@ class Page {
 
   async load(file) {
     await this.leaveVisit();
-    const text = await Files.read(file);
+    const isZip = await file.slice(0, 2).text() === 'PK';
+    const text = isZip ? 'PK' : await Files.read(file).catch((error) => void this.run.complain(error.message));
+    if (text === undefined) return undefined;
     if (OwnLabs.isLab(text)) {
       const own = await OwnLabs.add(this, file, text).catch((error) => void this.run.complain(error.message));
       return own && await this.beginLab(own) && own.keep();

@@ -167,9 +167,9 @@ class ProgramSheet {
    * @param {(problem: string) => unknown} fail
    */
   static async readUpload(files, existing, fail) {
-    const texts = await Promise.all(files.map((file) => (file.size > kLargestUpload ? '\0' : Files.read(file))));
+    const texts = await Promise.all(files.map((file) => (file.size > kLargestUpload ? '\0' : Files.read(file).catch(() => '\0'))));
     const unfit = files.find((_, i) => texts[i].includes('\0'));
-    if (unfit) return void fail(`${unfit.name} is not a text file of at most 1 MB. Upload source files, such as node.py; unpack a zip file first.`);
+    if (unfit) return void fail(`${unfit.name} is not a text file in UTF-8, or has more than 1 MB. Upload source files, such as node.py; unpack a zip file first.`);
     const replaced = files.map(({ name }) => name).filter((name) => Object.hasOwn(existing, name));
     if (replaced.length && !confirm(`Replace ${replaced.join(', ')}?`)) return undefined;
     return Object.fromEntries(files.map(({ name }, i) => [name, texts[i]]));

@@ -1,11 +1,14 @@
-"""Turns the repository's Markdown into HTML: what its own pages use, and no more.
+"""Turns the repository's Markdown into HTML with markdown-it-py, and adds the site's links, figures and code blocks.
 
 used by: pages.py
 """
 
 import html
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
+
+from markdown_it import MarkdownIt
+from markdown_it.token import Token
 
 # What a code block becomes: its kind ("console", "") and its text.
 Code = Callable[[str, str], str]
@@ -14,10 +17,10 @@ Link = Callable[[str], str | None]
 # What an image that stands alone becomes, given its address and its text; None = it stays an image.
 Figure = Callable[[str, str], str | None]
 
-ITEM = re.compile(r"(\d+\.|-) +")
 # `file`, `file: symbol` or `file:line`
-POINTER = re.compile(r"`([\w/.-]+\.(?:h|cc|crank))(?:`|: ?(\w+))")
-PIPE = re.compile(r"(?<!\\)\|")
+POINTER = re.compile(r"([\w/.-]+\.(?:h|cc|crank))(?:$|: ?(\w+))")
+# Within a line, "<" is text.
+MARKDOWN = MarkdownIt("commonmark", {"xhtmlOut": False}).enable("table").disable("html_inline")
 
 
 def slug(heading: str) -> str:
@@ -45,103 +48,70 @@ class Page:
 
     def words(self, text: str) -> str:
         """Code, links, stress; whatever else is in the text stays text."""
-        parts = re.split(r"(`[^`]+`|!?\[(?:[^\]`]|`[^`]*`)*\]\([^)\s]+\))", text)
-        return "".join(self.part(one) for one in parts)
-
-    def part(self, text: str) -> str:
-        if len(text) > 2 and text[0] == text[-1] == "`":
-            code = f"<code>{html.escape(text[1:-1])}</code>"
-            pointer = POINTER.match(text)
-            target = pointer and self.link(f"/{pointer[1]}#{pointer[2] or ''}")
-            return f'<a href="{html.escape(target)}">{code}</a>' if target else code
-        if found := re.fullmatch(r"(!?)\[(.*)\]\((\S+)\)", text, re.DOTALL):
-            # [`function`](file.cc) leads to the function.
-            symbol = re.fullmatch(r"`([\w:]+)`", found[2]) if found[3].endswith((".cc", ".h")) else None
-            target = self.link(found[3] + (f"#{symbol[1]}" if symbol else ""))
-            inner = Page(lambda _: None).words(found[2])
-            if target is None:
-                return inner
-            if found[1]:
-                return f'<img src="{html.escape(target)}" alt="{html.escape(found[2])}">'
-            return f'<a href="{html.escape(target)}">{inner}</a>'
-        out = html.escape(text, quote=False)
-        out = re.sub(r"\*\*([^*]+)\*\*", r"<strong>\1</strong>", out)
-        return re.sub(r"(?<![\w*])\*([^*\s](?:[^*]*[^*\s])?)\*(?![\w*])", r"<em>\1</em>", out)
+        (inline,) = MARKDOWN.parseInline(text)
+        self.resolve_links(inline.children or [])
+        return str(MARKDOWN.renderer.render([inline], MARKDOWN.options, {}))
 
     def blocks(self, text: str) -> str:
-        lines = re.sub(r"<!--.*?-->\n?", "", text, flags=re.DOTALL).split("\n")
-        out = []
-        while lines:
-            out.append(self.block(lines))
-        return "".join(out)
+        tokens = MARKDOWN.parse(re.sub(r"<!--.*?-->\n?", "", text, flags=re.DOTALL))
+        for at, token in enumerate(tokens):
+            if token.type in ("fence", "code_block"):
+                make_html(token, self.code(token.info.strip(), token.content.removesuffix("\n")))
+            elif token.type == "heading_open":
+                token.attrs["id"] = slug(tokens[at + 1].content)
+            elif token.type in ("blockquote_open", "blockquote_close"):
+                token.tag = "div"
+                if token.nesting > 0:
+                    token.attrs["class"] = "lesson" if tokens[at + 2].content.startswith("**When") else "note"
+            elif token.type == "table_open":
+                name_cells(tokens[at:])
+            elif token.type == "inline" and (figure := self.figure_in(token)):
+                make_html(token, figure)
+                tokens[at - 1].hidden = tokens[at + 1].hidden = True
+            elif token.type == "inline":
+                self.resolve_links(token.children or [])
+        return str(MARKDOWN.renderer.render(tokens, MARKDOWN.options, {}))
 
-    def block(self, lines: list[str]) -> str:
-        """Takes the next block off the lines."""
-        first = lines[0]
-        if not first.strip():
-            lines.pop(0)
-            return ""
-        if first.startswith("```"):
-            lines.pop(0)
-            body = list(taken(lines, lambda line: not line.startswith("```")))
-            del lines[:1]
-            return self.code(first[3:].strip(), "\n".join(body))
-        if first.startswith("    "):
-            body = list(taken(lines, lambda line: line.startswith("    ") or not line.strip()))
-            return self.code("", "\n".join(line[4:] for line in body).rstrip("\n"))
-        if found := re.match(r"(#+) +(.*)", first):
-            lines.pop(0)
-            level = len(found[1])
-            return f'<h{level} id="{slug(found[2])}">{self.words(found[2])}</h{level}>\n'
-        if first.startswith("> "):
-            body = list(taken(lines, lambda line: line.startswith("> ")))
-            kind = "lesson" if first.startswith("> **When") else "note"
-            return f'<div class="{kind}">{self.blocks(chr(10).join(line[2:] for line in body))}</div>\n'
-        if first.startswith(("<details><summary>", "</details>")):
-            return lines.pop(0) + "\n"
-        if first.startswith("|"):
-            return self.table(list(taken(lines, lambda line: line.startswith("|"))))
-        if ITEM.match(first):
-            return self.items(lines)
-        paragraph = [lines.pop(0), *taken(lines, lambda line: bool(line.strip()) and not begins_another(line))]
-        text = " ".join(line.strip() for line in paragraph)
-        image = re.fullmatch(r"!\[(.*)\]\((\S+)\)", text)
-        return (image and self.figure(image[2], image[1])) or f"<p>{self.words(text)}</p>\n"
+    def figure_in(self, inline: Token) -> str | None:
+        image, *more = inline.children or [inline]
+        is_alone = image.type == "image" and not more
+        return self.figure(str(image.attrs["src"]), image.content.replace("\n", " ")) if is_alone else None
 
-    def table(self, rows: list[str]) -> str:
-        cells = [[self.words(cell.strip().replace("\\|", "|")) for cell in PIPE.split(row.strip())[1:-1]] for row in rows]
-        heads, body = cells[0], cells[2:]
-        names = [re.sub(r"<[^>]*>", "", head) for head in heads]
-        out = ["<table>\n"]
-        if any(names):
-            out.append("<thead><tr>" + "".join(f"<th>{head}</th>" if head else "<td></td>" for head in heads) + "</tr></thead>\n")
-        # On a narrow screen each cell says what it is.
-        for row in body:
-            named = zip(names, row, strict=False)
-            out.append("<tr>" + "".join(f'<td data-head="{name}">{cell}</td>' for name, cell in named) + "</tr>\n")
-        return "".join([*out, "</table>\n"])
-
-    def items(self, lines: list[str]) -> str:
-        kind = "ul" if lines[0].startswith("-") else "ol"
-        start = f' start="{lines[0].split(".")[0]}"' if kind == "ol" and not lines[0].startswith("1.") else ""
-        out = [f"<{kind}{start}>\n"]
-        while lines and (mark := ITEM.match(lines[0])) and (mark[1] == "-") == (kind == "ul"):
-            body = [lines.pop(0)[mark.end():]]
-            body += [line[mark.end():] for line in taken(lines, lambda line: line.startswith("  "))]
-            inner = self.blocks("\n".join(body))
-            only = re.fullmatch(r"<p>(.*)</p>\n", inner, re.DOTALL)
-            out.append(f"<li>{only[1] if only and '<p>' not in only[1] else inner}</li>\n")
-            # Between two items a line may be empty.
-            if len(lines) > 1 and not lines[0].strip() and ITEM.match(lines[1]):
-                lines.pop(0)
-        return "".join([*out, f"</{kind}>\n"])
+    def resolve_links(self, tokens: list[Token]) -> None:
+        """Points links and images at the site's pages. One that leads nowhere leaves only its words."""
+        opened = None
+        for at, token in enumerate(tokens):
+            if token.type == "link_open":
+                opened, href, label = token, str(token.attrs["href"]), tokens[at + 1]
+                # [`function`](file.cc) leads to the function.
+                is_symbol = label.type == "code_inline" and re.fullmatch(r"[\w:]+", label.content) and href.endswith((".cc", ".h"))
+                target = self.link(f"{href}#{label.content}" if is_symbol else href)
+                token.attrs["href"], token.hidden = target or "", target is None
+            elif token.type == "link_close" and opened:
+                token.hidden, opened = opened.hidden, None
+            elif token.type == "image" and (target := self.link(str(token.attrs["src"]))):
+                token.attrs["src"] = target
+            elif token.type == "image":
+                token.type = "text"
+            elif token.type == "code_inline" and not opened and (pointer := POINTER.match(token.content)):
+                if target := self.link(f"/{pointer[1]}#{pointer[2] or ''}"):
+                    make_html(token, f'<a href="{html.escape(target)}"><code>{html.escape(token.content)}</code></a>')
 
 
-def begins_another(line: str) -> bool:
-    return line.startswith(("```", "|", "#")) or bool(ITEM.match(line))
+def make_html(token: Token, markup: str) -> None:
+    token.type, token.content = "html_block", markup
 
 
-def taken(lines: list[str], fits: Callable[[str], bool]) -> Iterator[str]:
-    """Takes lines off the front as long as they fit."""
-    while lines and fits(lines[0]):
-        yield lines.pop(0)
+def name_cells(tokens: list[Token]) -> None:
+    """Gives each cell of the table that the tokens begin with its column's name, which a narrow screen shows beside it."""
+    table = tokens[: next(at for at, token in enumerate(tokens) if token.type == "table_close")]
+    heads = [at for at, token in enumerate(table) if token.type == "th_open"]
+    names = ["".join(part.content for part in table[at + 1].children or []) for at in heads]
+    for number, cell in enumerate(token for token in table if token.type == "td_open"):
+        cell.attrs["data-head"] = names[number % len(names)]
+    # A screen reader must not announce an empty heading.
+    for at, name in zip(heads, names, strict=True):
+        table[at].tag = table[at + 2].tag = "th" if name else "td"
+    if not any(names):
+        for token in table[1 : heads[-1] + 5]:
+            token.hidden = True

@@ -1,5 +1,6 @@
 // SvgDevice is a Qt paint device that writes SVG, keeping lines as vectors and text as text. A clip region is reduced
-// to its bounding rectangle.
+// to its bounding rectangle. QSvgGenerator would not do: in Qt 6.4, which Debian 12 has, it ignores clipping, so a
+// scrolled panel would paint over its neighbors.
 //   from: SVG 1.1
 //   note: a gradient is replaced by its middle color.
 #pragma once

@@ -1,6 +1,7 @@
 #include "gui/session/controller.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "base/strings/split.h"
@@ -14,6 +15,7 @@
 #include "script/console/debugger/line_session.h"
 #include "script/console/shell/paste.h"
 #include "script/console/shell/shell.h"
+#include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "sim/world_lookups.h"
 
@@ -27,9 +29,12 @@ bool has_request_since(const sim::Timeline& timeline, std::size_t position) {
   return false;
 }
 
-bool continues_by_steps(const script::Command& command) {
-  const script::Arguments* arguments = script::arguments_of(command.body, "continue");
-  return arguments != nullptr && arguments->has("N");
+// Step and Continue keep the members that the views show. Continue lets them go if one of them was down.
+bool keeps_members(script::CursorMove move, std::span<const std::uint32_t> shown,
+                   const sim::World& before) {
+  const auto was_up = [&](std::uint32_t no) { return sim::find_running(before, no) != nullptr; };
+  return move == script::CursorMove::Step ||
+         (move == script::CursorMove::Continue && std::ranges::all_of(shown, was_up));
 }
 
 }  // namespace
@@ -106,13 +111,11 @@ bool Controller::execute_typed(std::string_view typed) {
   return done;
 }
 
-// Step and Continue keep the members that the views show. Continue lets them go if one of them is down.
-Controller::HeldMembers Controller::members_to_hold(const script::Command& command) const {
-  if (!is_stepping_ && !course::is_command(command.body, {"continue"})) return std::nullopt;
-  const std::array shown{member_for(scene::MemberTopic::Store),
-                         member_for(scene::MemberTopic::Watchers)};
-  const auto is_up = [&](std::uint32_t no) { return sim::find_running(world(), no) != nullptr; };
-  return is_stepping_ || std::ranges::all_of(shown, is_up) ? HeldMembers(shown) : std::nullopt;
+// What the views show before a command that may keep it.
+Controller::HeldMembers Controller::shown_members(script::CursorMove move) const {
+  if (move != script::CursorMove::Step && move != script::CursorMove::Continue) return std::nullopt;
+  return std::array{member_for(scene::MemberTopic::Store),
+                    member_for(scene::MemberTopic::Watchers)};
 }
 
 bool Controller::perform(const std::string& line) {
@@ -124,42 +127,48 @@ bool Controller::perform(const std::string& line) {
     complain(command.error());
     return false;
   }
-  is_stepping_ = course::is_command(command->body, {"step", "forward", "back"}) ||
-                 continues_by_steps(*command);
+  const auto* plain = get_if<script::PlainCommand>(&command->body);
+  const auto expected_move = plain == nullptr ? script::CursorMove::Skip : plain->row->move;
+  is_stepping_ = expected_move == script::CursorMove::Step;
   if (const auto taken = lab_player_.take_input(*command)) return *taken;
   lab_player_.before_command();
   scenario_panels_->follow_run();
-  const HeldMembers held = members_to_hold(*command);
+  const HeldMembers shown = shown_members(expected_move);
   script::Outcome outcome = run(*command, line);
+  const HeldMembers held =
+      shown && keeps_members(outcome.move, *shown, before.world) ? shown : std::nullopt;
+  is_stepping_ = outcome.move == script::CursorMove::Step;
   if (!opens_own_run(*command)) lab_player_.after_command(*command, outcome);
   const bool is_new_run = separate_replaced(*command);
   serve_demand(*command, outcome);
   show(outcome);
   for (const std::string& one : poll_clients(session().interpreter())) say(LineKind::Note, one);
-  if (is_new_run && course::is_command(command->body, {"rerun"})) show_edited_function();
+  const bool has_replayed = script::has_trait(command->body, script::Trait::Replays);
+  if (is_new_run && has_replayed) show_edited_function();
   if (is_new_run) {
     restore_view(session().take_loaded_view());
     return !outcome.error.has_value();
   }
   const bool is_refused = outcome.error && position() == before.position;
-  moved(before, is_refused ? Route::Steps : route_of(*command), held);
+  moved(before, is_refused ? Route::Steps : route_of(outcome.move), held);
   announce_runs();
   branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
   const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
   if (has_grown && std::exchange(starts_over_, false)) branched_ = false;
   // The user asked for the branch of `without`, as with "Switch to this run", and did not act in the past.
-  if (course::is_command(command->body, {"without", "scenario", "outcomes"})) branched_ = false;
+  if (script::has_trait(command->body, script::Trait::Branches)) branched_ = false;
   // `rerun` has just described its own branch, and the notice must show its verdict.
-  if (branched_ && script::arguments_of(command->body, "rerun") == nullptr) announce_branch();
-  if (branched_ && course::is_command(command->body, {"rerun"})) explainer_->follow_edit();
+  if (branched_ && !has_replayed) announce_branch();
+  if (branched_ && has_replayed) explainer_->follow_edit();
   return !outcome.error.has_value();
 }
 
 script::Outcome Controller::run(const script::Command& command, const std::string& line) {
   if (script::arguments_of(command.body, "save") != nullptr)
     session().set_view_to_save(view_lines());
-  become_busy(course::is_command(command.body, {"rerun"}) ? "Building and replaying your program."
-                                                          : "");
+  become_busy(script::has_trait(command.body, script::Trait::Replays)
+                  ? "Building and replaying your program."
+                  : "");
   session().interpreter().set_look_up(&LongWork::keeps_going, &work_);
   session().set_progress_callback(progress_callback());
   session().grant(capabilities());
@@ -282,15 +291,14 @@ Controller::Place Controller::place() const {
           .length = branch().length()};
 }
 
-// A command skips if it lets many steps run without aiming at the last one, as Continue, Settle and a request do.
-Controller::Route Controller::route_of(const script::Command& command) const {
-  if (course::is_command(command.body, {"jump", "switch"})) return Route::Travel;
-  const bool aims =
-      course::is_command(command.body, {"step", "forward", "next-execution", "counterexample"});
-  if (aims || continues_by_steps(command) || interpreter().break_met()) return Route::Steps;
-  // `until` stops at the step that made its condition true, which is news unless that was the clock.
+Controller::Route Controller::route_of(script::CursorMove move) const {
+  using script::CursorMove;
+  if (move == CursorMove::Travel) return Route::Travel;
+  if (move == CursorMove::Step || move == CursorMove::Aim || interpreter().break_met())
+    return Route::Steps;
+  // The step that made a condition true is news, unless that was the clock.
   const bool skips =
-      !course::is_command(command.body, {"until"}) || position() == 0 ||
+      move != CursorMove::Await || position() == 0 ||
       scene::mark_of(timeline().action_before(position())).kind == scene::StepKind::Tick;
   return skips ? Route::Skip : Route::Steps;
 }

@@ -355,12 +355,12 @@ class Controller : public scene::RunFacts {
   void complain(const Error& error);
   bool refuse(std::string description);
   Place place() const;
-  HeldMembers members_to_hold(const script::Command& command) const;
+  HeldMembers shown_members(script::CursorMove move) const;
   void moved(const Place& before, Route route = Route::Steps, HeldMembers held = {});
   void move_quietly(std::size_t position, Route route);
   void show_step_alone();
   void show_steps_since(const Place& before, Route route);
-  Route route_of(const script::Command& command) const;
+  Route route_of(script::CursorMove move) const;
   bool forget_old_timeline();
   void forget_timeline();
   void forget_derived();

@@ -126,7 +126,7 @@ Result<void> leave_to_lab(const script::Guidance& guidance, const script::Interp
 // Whether the command's error says something about the run, and so need not stop a script that is being opened.
 bool is_result(const script::Outcome& outcome, const script::Command& command,
                bool has_failing_lines, script::Interpreter& run) {
-  if (!outcome.error || is_command(command.body, {"load", "open", "include"})) return false;
+  if (!outcome.error || script::has_trait(command.body, script::Trait::PlaysFile)) return false;
   return outcome.error->code == Errc::Expectation ||
          (has_failing_lines && scenario::kind_of(command.body) &&
           run.progress_callback().lasts(0, 0));
@@ -299,7 +299,8 @@ script::Outcome FileSession::execute(const script::Command& command, std::string
                                      script::RequirementCheck check) {
   const std::string program = interpreter_.world().config().program;
   const bool has_function = interpreter_.world().config().function != nullptr;
-  if ((program.empty() && !has_function) || !is_command(command.body, {"rerun"}))
+  if ((program.empty() && !has_function) ||
+      !script::has_trait(command.body, script::Trait::Replays))
     return execute(command, std::move(line));
   const Result<std::string> report =
       has_function ? replay_edited_function().map(

@@ -70,7 +70,7 @@ LabScene ScriptPlayer::next() {
   }
   if (!scene.outcome.error && !is_unseen_) foresee(scene);
   ended_ = scene.outcome.error || holds_alternative<script::Quit>(scene.outcome.demand);
-  if (!scene.outcome.error && is_command(scene.command.body, {"expect", "goal", "until"})) ++held_;
+  if (!scene.outcome.error && script::has_trait(scene.command.body, script::Trait::Checks)) ++held_;
   skip_empty_blocks();
   return scene;
 }

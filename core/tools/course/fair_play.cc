@@ -10,14 +10,9 @@
 namespace orrery::course {
 namespace {
 
-constexpr std::array kSearches{"find", "futures", "sweep", "blame", "scenario", "outcomes"};
-
 script::CommandBody innermost(const script::CommandBody& body) {
-  if (!is_command(body, {"quietly", "repeat", "some"})) return body;
-  std::string line = get<script::PlainCommand>(body).arguments.text("TEXT");
-  std::ranges::replace(line, '%', '1');
-  const auto inner = script::parse_command_text("", line);
-  return inner ? innermost(inner->body) : body;
+  const auto inner = script::nested_command(body);
+  return inner ? innermost(*inner) : body;
 }
 
 bool teaches(const LabProgress& course, std::string_view search) {
@@ -46,12 +41,11 @@ bool shows_commit(const script::CommandBody& body) {
 
 Result<void> refuse_search(const LabProgress& course, const script::CommandBody& body) {
   const script::CommandBody command = innermost(body);
-  for (const std::string_view search : kSearches) {
-    if (!is_command(command, {search}) || teaches(course, search)) continue;
-    return fail(Errc::InvalidState,
-                text("`{}` would do this part for you, so the lab does not allow it", search));
-  }
-  return {};
+  if (!script::has_trait(command, script::Trait::Searches)) return {};
+  const std::string_view search = get<script::PlainCommand>(command).row->name;
+  if (teaches(course, search)) return {};
+  return fail(Errc::InvalidState,
+              text("`{}` would do this part for you, so the lab does not allow it", search));
 }
 
 Result<void> refuse_spoiler(const LabProgress& course, const script::CommandBody& body) {

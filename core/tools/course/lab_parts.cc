@@ -31,7 +31,7 @@ std::vector<Part> marked_parts(const script::Script& script) {
 }
 
 bool asks(const script::CommandBody& body) {
-  return holds_alternative<script::Ask>(body) || is_command(body, {"blame", "sweep"});
+  return holds_alternative<script::Ask>(body) || script::has_trait(body, script::Trait::Asks);
 }
 
 LabInitialView focus_of(const script::Arguments& arguments) {
@@ -181,8 +181,7 @@ std::string read_page(const std::string& folder, const Variation& variation,
 }
 
 bool is_declaration(const script::CommandBody& body) {
-  return is_command(body, {"limit", "vary", "focus", "hint", "points", "forbid", "right", "wrong",
-                           "layout", "reading", "faulty-line"});
+  return script::has_trait(body, script::Trait::Declares);
 }
 
 }  // namespace orrery::course

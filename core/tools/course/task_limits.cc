@@ -32,9 +32,7 @@ const script::CommandRow* command_in(std::string_view line) {
 
 // Whether the line only reads or watches.
 bool only_reads(const script::CommandRow& row, const std::string& line) {
-  if (is_one_of(row.name,
-                {"get", "watch", "cancel", "progress", "poll", "endpoint", "agent", "informer"}))
-    return true;
+  if (row.is(script::Trait::OnlyReads)) return true;
   if (row.name == "txn") {
     return std::ranges::none_of(split_fields(line, " ;\n"), [](std::string_view word) {
       return is_one_of(word, {"put", "del", "delete"});
@@ -132,7 +130,7 @@ Result<void> check_effects_allowed(const script::CommandBody& body,
   const auto* plain = get_if<script::PlainCommand>(&body);
   if (plain == nullptr || forbidden.empty()) return {};
   const script::Arguments& arguments = plain->arguments;
-  if (is_one_of(plain->row->name, {"quietly", "repeat", "some"})) {
+  if (plain->row->is(script::Trait::Nests)) {
     const auto inner = script::parse_command_text("", arguments.text("TEXT"));
     return inner ? check_effects_allowed(inner->body, forbidden) : Result<void>();
   }

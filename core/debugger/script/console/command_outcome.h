@@ -14,6 +14,7 @@
 #include "base/containers/tagged_union.h"
 #include "base/result.h"
 #include "script/console/syntax/command.h"
+#include "script/console/syntax/command_traits.h"
 #include "sim/client/print_style.h"
 
 namespace orrery::script {
@@ -123,6 +124,7 @@ struct Outcome {
   std::optional<Error> error;  // why the command stopped; earlier pieces remain valid
   int exit_status = 0;         // exit status of the last etcdctl command to finish
   bool quiet = false;          // only its errors are shown
+  CursorMove move = CursorMove::Skip;
 
   void add(Piece::Kind kind, std::string lines, Piece::Wording wording = Piece::Wording::Data) {
     if (!lines.empty()) pieces.push_back({kind, std::move(lines), wording});

@@ -18,8 +18,7 @@ namespace {
 
 // A paused client and a compaction are faults to the other clients.
 bool may_be_injected(const CommandRow& row) {
-  return row.actions != nullptr || row.name == "pause" || row.name == "resume" ||
-         row.name == "compaction";
+  return row.is_fault() || row.name == "compaction";
 }
 
 Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {

@@ -59,7 +59,10 @@ Outcome Interpreter::execute(const Command& command, std::string line) {
   outcome_ = {};
   breakpoints_.on_new_command();
   begin_line(std::move(line));
+  const auto* plain = get_if<PlainCommand>(&command.body);
+  if (plain != nullptr) outcome_.move = plain->row->move;
   auto done = carry_out(command.body);
+  if (has_trait(command.body, Trait::Nests)) outcome_.move = CursorMove::Skip;
   if (lines_ != nullptr) lines().after_command();
   if (!done && !place_of(done.error())) {
     done = fail_at(command.place, done.error().detail, done.error().code);
@@ -314,8 +317,7 @@ Result<void> Interpreter::act(const PlainCommand& command) {
                 "out which one is off");
   }
   const bool is_timed = command.arguments.has("PERIOD");
-  const bool is_fault = row.actions != nullptr || row.name == "pause" || row.name == "resume";
-  if (!is_timed && (!is_fault || conditions_.endings().empty())) return run_row(command);
+  if (!is_timed && (!row.is_fault() || conditions_.endings().empty())) return run_row(command);
   const sim::World before = world();
   const std::uint64_t violations = monitor_.user_violations();
   const auto done = run_row(without_duration(command));

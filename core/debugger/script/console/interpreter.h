@@ -215,6 +215,7 @@ class Interpreter {
   void say_prose(Piece::Wording wording, std::string lines) {
     outcome_.add(Piece::Kind::Output, std::move(lines), wording);
   }
+  void report_move(CursorMove move) { outcome_.move = move; }
   void demand(Demand what) { outcome_.demand = std::move(what); }
 
   // Performs the action and prints only what clients receive. `notes` receives the narration.

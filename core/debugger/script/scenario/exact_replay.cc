@@ -89,7 +89,7 @@ bool drop_pending_fault(UserLine& line) {
   const auto command = command_of(line);
   const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
   if (plain == nullptr) return false;
-  const bool is_nested = plain->row->name == "repeat" || plain->row->name == "quietly";
+  const bool is_nested = plain->row->is(script::Trait::Nests);
   if (line.kind == UserLine::Kind::WaitingFault ||
       (is_nested && line.kind == UserLine::Kind::Fault)) {
     line.text = "# " + line.text;

@@ -1,7 +1,5 @@
 #include "script/scenario/line.h"
 
-#include <algorithm>
-
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/password_hashing.h"
@@ -12,11 +10,9 @@
 namespace orrery::scenario {
 namespace {
 
-std::optional<UserLine::Kind> kind_of_nested(const script::Arguments& arguments) {
-  std::string line = arguments.text("TEXT");
-  std::ranges::replace(line, '%', '1');
-  const auto inner = script::parse_command_text("", line);
-  const auto kind = inner ? kind_of(inner->body) : std::nullopt;
+std::optional<UserLine::Kind> kind_of_nested(const script::CommandBody& body) {
+  const auto inner = script::nested_command(body);
+  const auto kind = inner ? kind_of(*inner) : std::nullopt;
   const bool is_plain = kind != UserLine::Kind::Cluster && kind != UserLine::Kind::WaitingFault &&
                         kind < UserLine::Kind::Invariant;
   return is_plain ? kind : std::nullopt;
@@ -42,10 +38,11 @@ std::optional<UserLine::Kind> kind_of(const script::CommandBody& body) {
   if (plain == nullptr) return std::nullopt;
   const std::string_view name = plain->row->name;
   const script::Arguments& arguments = plain->arguments;
-  if (name == "repeat" || name == "quietly") return kind_of_nested(arguments);
-  if (name == "run" || name == "settle" || name == "until") return UserLine::Kind::Wait;
+  if (plain->row->group == script::Group::Lab) return std::nullopt;
+  if (plain->row->is(script::Trait::Nests)) return kind_of_nested(body);
+  if (plain->row->is(script::Trait::Waits)) return UserLine::Kind::Wait;
   if (name == "when") return UserLine::Kind::WaitingFault;
-  if (name == "pause" || name == "resume") return UserLine::Kind::Fault;
+  if (plain->row->is(script::Trait::Disturbs)) return UserLine::Kind::Fault;
   if (name == "expect" && arguments.has("ASSERTION")) return UserLine::Kind::Check;
   if (name == "perform" && !arguments.has("N")) return UserLine::Kind::Fault;
   if (name == "snapshot" && arguments.has("restore")) return UserLine::Kind::Fault;
@@ -102,8 +99,7 @@ std::string name_in(const UserLine& line) {
 bool shows_password(const UserLine& line, const sim::WorldConfig& config) {
   if (config.version < server::Version::V3_5 || !script::names_a_password(line.text)) return false;
   const auto command = command_of(line);
-  return command && (script::arguments_of(command->body, "repeat") != nullptr ||
-                     script::arguments_of(command->body, "quietly") != nullptr);
+  return command && script::has_trait(command->body, script::Trait::Nests);
 }
 
 }  // namespace orrery::scenario

@@ -135,8 +135,7 @@ PlayedCommand play_command(script::Interpreter& run, const script::Command& comm
   std::string moved = goes_its_own_way(command.body, line) ? complete_due_faults(run) : "";
   PlayedCommand out{.line = std::move(line),
                     .is_of_script = !written.empty(),
-                    .is_nested = script::arguments_of(command.body, "quietly") != nullptr ||
-                                 script::arguments_of(command.body, "repeat") != nullptr,
+                    .is_nested = script::has_trait(command.body, script::Trait::Nests),
                     .branch = run.timeline().branch(),
                     .position = run.timeline().position(),
                     .was_at_tip = run.timeline().at_tip()};

@@ -49,7 +49,7 @@ Result<void> check_control_command(const script::Command& command) {
         "it with --record FILE and open that file in `orrery console`",
         Errc::Unsupported);
   }
-  if (plain->row->name != "repeat" && plain->row->name != "quietly") return {};
+  if (!plain->row->is(script::Trait::Nests)) return {};
   const script::Capture& nested = *plain->arguments.find("TEXT");
   script::SourceLine line = script::line_at(nested.place, nested.text);
   std::ranges::replace(line.text, '%', '1');

@@ -419,7 +419,7 @@ class Lesson {
   void note_end(const script::CommandBody& body, const std::string& kept) {
     const script::Arguments* show = script::arguments_of(body, "show");
     const bool is_other = platform::Interrupt::came() || kept != script::to_text(body) ||
-                          course::is_command(body, {"load", "open", "include"}) ||
+                          script::has_trait(body, script::Trait::PlaysFile) ||
                           (show != nullptr && show->has("me"));
     leads_there_ = leads_there_ && !is_other;
     if (looks_back_) return;

@@ -121,9 +121,7 @@ std::string focus_view_text(course::LabProgress& course) {
 bool is_inspection(const script::CommandBody& body) {
   const auto* plain = get_if<script::PlainCommand>(&body);
   if (plain == nullptr || plain->arguments.has("me")) return false;
-  return plain->row->group == script::Group::Look ||
-         course::is_command(body, {"help", "source", "search", "executions", "next", "enabled",
-                                   "invariants", "branches", "version"});
+  return plain->row->is(script::Trait::Inspects);
 }
 
 std::optional<std::string> read_only_output(const course::FileSession& session,

@@ -26,8 +26,7 @@ MirrorKind kind_of_client(const client::ClientCommand& begun) {
 }
 
 MirrorKind kind_of_row(const script::CommandRow& row) {
-  if (course::is_one_of(row.name, {"until", "settle", "run", "step"}))
-    return MirrorKind::OfTheModel;
+  if (row.is(script::Trait::Waits) || row.name == "step") return MirrorKind::OfTheModel;
   const bool looks = row.group == script::Group::Look || row.group == script::Group::Invariant ||
                      course::is_one_of(row.name, {"next", "enabled", "mark", "branches", "save",
                                                   "answer", "help", "version", "quit"});

@@ -167,6 +167,7 @@ constexpr std::array kKeyCommands{
                .begin = begin_put,
                .is_call = true},
     CommandRow{.name = "get",
+               .traits = {Trait::OnlyReads},
                .usage = "KEY [RANGE_END]",
                .flags = kGetFlags,
                .help = "reads a key or a range of keys",

@@ -260,6 +260,7 @@ constexpr std::array kProgramCommands{
                .begin = begin_elect,
                .is_call = true},
     CommandRow{.name = "agent",
+               .traits = {Trait::OnlyReads},
                .usage = "KEY",
                .flags = kAgentFlags,
                .help = "runs a task-queue client. It lists the keys under a prefix, treats each "
@@ -268,6 +269,7 @@ constexpr std::array kProgramCommands{
                .begin = begin_agent,
                .is_call = true},
     CommandRow{.name = "informer",
+               .traits = {Trait::OnlyReads},
                .usage = "KEY",
                .flags = kInformerFlags,
                .help =

@@ -258,6 +258,7 @@ constexpr std::array kServiceCommands{
                .begin = begin_alarm,
                .is_call = true},
     CommandRow{.name = "endpoint",
+               .traits = {Trait::OnlyReads},
                .usage = "(status | health | hashkv)",
                .flags = kEndpointFlags,
                .help = "prints a member's status, its health, or the hash of its key-value store",

@@ -102,6 +102,7 @@ Result<void> continue_forward(Interpreter& on, const Arguments& arguments) {
     on.demand(Guidance::Continue);
     return {};
   }
+  if (arguments.has("N")) on.report_move(CursorMove::Step);
   constexpr std::uint64_t kMaxSteps = 1'000'000'000;
   const std::size_t start = on.timeline().position();
   const std::uint64_t end = start + std::min(arguments.count("N", kMaxSteps), kMaxSteps);
@@ -210,6 +211,7 @@ constexpr std::array kDebuggerCommands{
                .act = delete_breakpoints},
     CommandRow{
         .name = "continue",
+        .move = CursorMove::Continue,
         .usage = "[steps N] [within DURATION]",
         .help = "runs until a breakpoint is hit or the time limit passes (default: 10s of virtual "
                 "time). In a lab, `continue` without arguments goes to the lab's next part",
@@ -243,6 +245,7 @@ constexpr std::array kDebuggerCommands{
                .act = list_pins},
     CommandRow{
         .name = "search",
+        .traits = {Trait::Inspects},
         .usage = "TEXT",
         .help = "finds text in the steps, messages, faults, errors and server logs of the current "
                 "run. `search fault` lists all faults, and `search error` lists all errors",

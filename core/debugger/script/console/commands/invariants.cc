@@ -109,6 +109,7 @@ constexpr std::array kAlwaysFlags{
 
 constexpr std::array kInvariantCommands{
     CommandRow{.name = "expect",
+               .traits = {Trait::Checks},
                .usage = "(output [WATCH] | ASSERTION)",
                .block = Block::Output,
                .help = "asserts that a condition is true. `expect output` compares the following "
@@ -127,6 +128,7 @@ constexpr std::array kInvariantCommands{
                .example = "forget together",
                .act = forget},
     CommandRow{.name = "invariants",
+               .traits = {Trait::Inspects},
                .help = "lists the invariants added with `always`, and whether they hold",
                .example = "invariants",
                .act = invariants},

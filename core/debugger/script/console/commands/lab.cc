@@ -289,11 +289,13 @@ Result<void> reveal(Interpreter& on, const Arguments& /*none*/) {
 
 constexpr std::array kLabCommands{
     CommandRow{.name = "say",
+               .traits = {Trait::HasProse},
                .usage = "TEXT",
                .help = "shows a paragraph of text to the student",
                .example = "say The leader now writes the entry to its own WAL.",
                .build = say},
     CommandRow{.name = "ask",
+               .traits = {Trait::Asks, Trait::HasProse},
                .usage = "TEXT",
                .block = Block::Ask,
                .help = "asks the student to predict what the cluster will do. The script lines "
@@ -313,36 +315,42 @@ constexpr std::array kLabCommands{
                .example = "reveal",
                .act = reveal},
     CommandRow{.name = "task",
+               .traits = {Trait::HasProse},
                .usage = "[TEXT]",
                .help = "gives the student a task. In a lab script, the commands after it are the "
                        "reference solution. Without TEXT, prints the current task again",
                .example = "task Make n2 lead, and lose no write.",
                .act = task},
     CommandRow{.name = "goal",
+               .traits = {Trait::Checks, Trait::HasProse},
                .usage = "CONDITION [as TEXT]",
                .help = "sets a condition that the student must make true to solve a lab task. The "
                        "student sees TEXT, and whether the condition holds",
                .example = "goal leader == n2 as n2 is the leader",
                .act = goal},
     CommandRow{.name = "aim",
+               .traits = {Trait::HasProse},
                .usage = "CONDITION [as TEXT]",
                .help = "sets a lab task's goal, like `goal`, but needs no reference solution. "
                        "Students' copies of labs omit the solutions, so they use `aim`",
                .example = "aim leader == n2",
                .act = state},
     CommandRow{.name = "hint",
+               .traits = {Trait::Declares, Trait::HasProse},
                .usage = "[TEXT]",
                .help = "shows the next hint for the current lab task. In a lab script, `hint TEXT` "
                        "below `task` adds a hint",
                .example = "hint",
                .act = hint},
     CommandRow{.name = "points",
+               .traits = {Trait::Declares},
                .usage = "COUNT",
                .help = "sets what the lab task or question above it is worth",
                .example = "points 3",
                .act = state,
                .check = check_points},
     CommandRow{.name = "forbid",
+               .traits = {Trait::Declares},
                .usage = "TEXT",
                .help =
                    "refuses these commands, subcommands and flags during a lab task. With the word "
@@ -352,6 +360,7 @@ constexpr std::array kLabCommands{
                .act = state,
                .check = check_forbidden},
     CommandRow{.name = "right",
+               .traits = {Trait::Declares},
                .usage = "TEXT",
                .help =
                    "lists the commands of another solution to a lab task, which must get all "
@@ -359,28 +368,33 @@ constexpr std::array kLabCommands{
                .example = "right crash n1 ; expect leader == none ; run 5s",
                .act = state},
     CommandRow{.name = "wrong",
+               .traits = {Trait::Declares},
                .usage = "TEXT",
                .help = "lists the commands of an attempt at a lab task that must lose points. Only "
                        "`orrery lab check` plays them, and tests each `expect` among them",
                .example = "wrong crash n1 ; run 5s",
                .act = state},
     CommandRow{.name = "layout",
+               .traits = {Trait::Declares},
                .usage = "(overview | debugger | requests | storage | source)",
                .help = "sets the debugger's layout for this part of a lab and the later ones",
                .example = "layout storage",
                .act = state},
     CommandRow{.name = "reading",
+               .traits = {Trait::Declares, Trait::HasProse},
                .usage = "TEXT",
                .help = "names what to read about this part of a lab",
                .example = "reading Raft paper, section 5.2",
                .act = state},
     CommandRow{.name = "faulty-line",
+               .traits = {Trait::Declares},
                .usage = "PLACE",
                .help = "once a lab task is solved, links to a line of Orrery's source. PLACE may "
                        "also be the name of a bug",
                .example = "faulty-line auth_ops_skip_ci_save",
                .act = state},
     CommandRow{.name = "limit",
+               .traits = {Trait::Declares},
                .usage = "NAME COUNT",
                .help = "limits how often the student may use a command in a lab task. `limit "
                        "operations 5` allows five writes or faults. Reads and watches are free",
@@ -389,6 +403,7 @@ constexpr std::array kLabCommands{
                .check = is_limit},
     CommandRow{
         .name = "focus",
+        .traits = {Trait::Declares},
         .usage = "(stage | raft-logs | revisions | watchers | interval-tree | key-index | frames | "
                  "old-watch | members | leases | auth | clients | disk | pages | server-log | "
                  "metrics) [MEMBER]",
@@ -399,24 +414,28 @@ constexpr std::array kLabCommands{
         .act = state,
         .check = check_focus},
     CommandRow{.name = "blame",
+               .traits = {Trait::Asks, Trait::Searches},
                .usage = "CONDITION",
                .help = "asks the student to find the step that caused a bad outcome, such as a "
                        "lost key. CONDITION describes the outcome",
                .example = "blame leader.version(\"hello\") == 0",
                .act = blame},
     CommandRow{.name = "sweep",
+               .traits = {Trait::Asks, Trait::Searches},
                .usage = "CONDITION",
                .help = "asks the student at which steps a power failure would make CONDITION "
                        "false. The choices are the steps since the last client request",
                .example = "sweep leader.exists(\"hello\")",
                .act = sweep},
     CommandRow{.name = "vary",
+               .traits = {Trait::Declares},
                .usage = "TEXT",
                .help = "gives each student a variant of a lab. After `vary hello greeting motto`, "
                        "the student ID decides which of the three words replaces hello",
                .example = "vary hello greeting motto",
                .act = state},
     CommandRow{.name = "some",
+               .traits = {Trait::Nests},
                .usage = "N TEXT",
                .help = "repeats a command a random number of times, from 1 to N, so that revision "
                        "numbers differ between students",

@@ -40,6 +40,7 @@ constexpr std::array kOutcomesFlags{
 constexpr std::array kScenarioCommands{
     CommandRow{
         .name = "scenario",
+        .traits = {Trait::Searches, Trait::Branches},
         .usage =
             "[edit LINE TEXT | insert LINE TEXT | move LINE LINE | delete LINE | undo | redo | "
             "replay]",
@@ -49,6 +50,7 @@ constexpr std::array kScenarioCommands{
         .example = "scenario insert 3 crash leader for 2s",
         .act = ask_scenario},
     CommandRow{.name = "outcomes",
+               .traits = {Trait::Searches, Trait::Branches},
                .usage = "[N]",
                .flags = kOutcomesFlags,
                .help = "tries one fault after each step of line N of the scenario (default: the "

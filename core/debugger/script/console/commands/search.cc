@@ -149,6 +149,7 @@ constexpr std::array kWithoutFlags{
 constexpr std::array kSearchCommands{
     CommandRow{
         .name = "find",
+        .traits = {Trait::Searches},
         .usage = "CONDITION [crashes N] [among COUNT]",
         .help = "tries different event orders to find the fewest steps that make a condition true. "
                 "It then runs those steps on a new timeline branch. `crashes N` allows up to N "
@@ -157,6 +158,7 @@ constexpr std::array kSearchCommands{
         .example = "find n2.commit > n1.commit crashes 1",
         .act = find},
     CommandRow{.name = "futures",
+               .traits = {Trait::Searches},
                .usage = "CONDITION [of N]",
                .help = "finds the step that caused a bad outcome, which CONDITION describes. It "
                        "rewinds to several earlier steps, heals all faults, and runs N random "
@@ -166,6 +168,7 @@ constexpr std::array kSearchCommands{
                .act = futures},
     CommandRow{
         .name = "without",
+        .traits = {Trait::Branches},
         .usage = "[N]",
         .flags = kWithoutFlags,
         .help = "replays the run on a new timeline branch, omitting the fault or client command of "

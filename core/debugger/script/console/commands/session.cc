@@ -210,6 +210,7 @@ constexpr std::array kSessionCommands{
                .example = "save first.orrery",
                .act = save},
     CommandRow{.name = "load",
+               .traits = {Trait::PlaysFile},
                .usage = "(MEMBER FOLDER | FILE)",
                .help = "loads a saved run or a script in place of the current run. `load MEMBER "
                        "FOLDER` copies an etcd data directory onto that member's simulated disk",
@@ -217,6 +218,7 @@ constexpr std::array kSessionCommands{
                .act = load},
     CommandRow{
         .name = "open",
+        .traits = {Trait::PlaysFile},
         .usage = "FILE...",
         .help = "builds a simulated cluster from etcd data directories or a snapshot, and reports "
                 "differences between its members. It takes the place of the current run. The files "
@@ -224,6 +226,7 @@ constexpr std::array kSessionCommands{
         .example = "open infra0.etcd infra1.etcd infra2.etcd",
         .act = open},
     CommandRow{.name = "include",
+               .traits = {Trait::PlaysFile},
                .usage = "FILE",
                .help = "runs another script file; a relative path is looked up in the current "
                        "script's directory first",
@@ -243,10 +246,12 @@ constexpr std::array kSessionCommands{
                .act = request_listen,
                .check = is_a_port},
     CommandRow{.name = "version",
+               .traits = {Trait::Inspects},
                .help = "prints the members' version, like etcdctl version",
                .example = "version",
                .act = version},
     CommandRow{.name = "help",
+               .traits = {Trait::Inspects},
                .usage = "[COMMAND]",
                .help = "lists the commands, or explains one",
                .example = "help watch",

@@ -278,6 +278,7 @@ Result<void> find_counterexample(Interpreter& on, const Arguments& arguments) {
 
 constexpr std::array kSourceCommands{
     CommandRow{.name = "source",
+               .traits = {Trait::Inspects},
                .usage = "[PLACE]",
                .help =
                    "prints a function or file of Orrery's source, with the values that the last "
@@ -287,6 +288,7 @@ constexpr std::array kSourceCommands{
                .act = list_source},
     CommandRow{
         .name = "executions",
+        .traits = {Trait::Inspects},
         .usage = "FILE:LINE [on MEMBER]",
         .help = "counts how often this run executed the statement at FILE:LINE in Orrery's source, "
                 "and how often its condition was false",
@@ -299,6 +301,7 @@ constexpr std::array kSourceCommands{
                .example = "previous-execution replication.cc:237 false",
                .act = previous_execution},
     CommandRow{.name = "next-execution",
+               .move = CursorMove::Aim,
                .usage = "FILE:LINE [true | false] [on MEMBER]",
                .help = "goes forward to the next recorded step that executed the statement "
                        "at FILE:LINE in Orrery's source",
@@ -306,6 +309,7 @@ constexpr std::array kSourceCommands{
                .act = next_execution},
     CommandRow{
         .name = "counterexample",
+        .move = CursorMove::Aim,
         .usage = "RULE [on | off] [at COUNT]",
         .help = "loads an example run in which a safety rule is switched off and an invariant is "
                 "violated. `on` runs the same example with the rule on, and every invariant holds. "

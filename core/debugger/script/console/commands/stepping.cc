@@ -322,6 +322,7 @@ constexpr std::array kEnabledFlags{
 constexpr std::array kSteppingCommands{
     CommandRow{
         .name = "step",
+        .move = CursorMove::Step,
         .usage = "[phase | event | round | story | change | notable] [N]",
         .help =
             "advances the simulation by N steps of the given size. A `phase` is the smallest step, "
@@ -344,20 +345,24 @@ constexpr std::array kSteppingCommands{
                .example = "perform 2",
                .act = perform},
     CommandRow{.name = "next",
+               .traits = {Trait::Inspects},
                .help = "shows the simulator's next action without performing it",
                .example = "next",
                .act = next},
     CommandRow{.name = "enabled",
+               .traits = {Trait::Inspects},
                .flags = kEnabledFlags,
                .help = "lists the actions that the simulator can perform next",
                .example = "enabled --why-not",
                .act = enabled},
     CommandRow{.name = "run",
+               .traits = {Trait::Waits},
                .usage = "DURATION",
                .help = "runs the simulation for DURATION of virtual time",
                .example = "run 2s",
                .act = run},
     CommandRow{.name = "repeat",
+               .traits = {Trait::Nests},
                .usage = "COUNT TEXT",
                .help = "repeats a command, replacing % with the iteration number; prints only the "
                        "last iteration's output",
@@ -366,12 +371,14 @@ constexpr std::array kSteppingCommands{
                .check = is_a_line},
     CommandRow{
         .name = "quietly",
+        .traits = {Trait::Nests},
         .usage = "TEXT",
         .help = "runs a command without echoing it or printing its output; errors are still shown",
         .example = "quietly run 200ms",
         .act = quietly,
         .check = is_a_line},
     CommandRow{.name = "settle",
+               .traits = {Trait::Waits},
                .usage = "[election | quorum]",
                .help =
                    "runs until the cluster is idle: all requests are answered, all committed "
@@ -381,6 +388,8 @@ constexpr std::array kSteppingCommands{
                .example = "settle",
                .act = settle},
     CommandRow{.name = "until",
+               .traits = {Trait::Waits, Trait::Checks},
+               .move = CursorMove::Await,
                .usage = "(EVENT | CONDITION) [within DURATION]",
                .help = "runs until an event happens or a condition holds. By default it waits at "
                        "most 30s of virtual time for an event, and one hour for a condition",

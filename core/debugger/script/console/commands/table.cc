@@ -11,7 +11,11 @@ std::vector<CommandRow> all_commands() {
   std::vector<CommandRow> out;
   const auto add = [&](Group group, std::initializer_list<std::span<const CommandRow>> files) {
     for (const std::span<const CommandRow> rows : files) {
-      for (const CommandRow& row : rows) out.emplace_back(row).group = group;
+      for (CommandRow row : rows) {
+        row.group = group;
+        if (group == Group::Look) row.traits.add(Trait::Inspects);
+        out.push_back(row);
+      }
     }
   };
   add(Group::Client, {key_commands(), compaction_commands(), watch_commands(), service_commands(),

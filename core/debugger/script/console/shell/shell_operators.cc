@@ -26,13 +26,9 @@ constexpr std::array<std::string_view, 19> kShellSigns{"<<<", "<<-", "&>>", "<<"
                                                        "|&",  ">>",  ">&",  "<&", ">|", ">",  "<",
                                                        "|",   "&",   ";",   "(",  ")"};
 
-bool is_wrapper(const CommandRow& row) {
-  return row.name == "repeat" || row.name == "quietly" || row.name == "some";
-}
-
 // The command's arguments are prose or an expression, or they use "|" themselves.
 bool has_own_syntax(const CommandRow& row) {
-  if (row.is_call || is_wrapper(row)) return false;
+  if (row.is_call || row.is(Trait::Nests)) return false;
   return std::ranges::any_of(split_fields(row.usage, " []()|."), [](std::string_view name) {
     return is_expression(name) || name == "GROUPS" || name == "ACTION" || name == "QUESTION" ||
            name == "TEXT";
@@ -44,7 +40,7 @@ const CommandRow* innermost_row(const SourceLine& line) {
   constexpr int kDeepest = 20;
   const CommandRow* row = row_of(line);
   Scanner scanner(line);
-  for (int depth = 0; row != nullptr && is_wrapper(*row) && depth < kDeepest; ++depth) {
+  for (int depth = 0; row != nullptr && row->is(Trait::Nests) && depth < kDeepest; ++depth) {
     scanner.skip();
     if (is_count(scanner.peek())) scanner.skip();
     row = row_of(line.part(scanner.offset()));

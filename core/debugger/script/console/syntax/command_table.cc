@@ -52,6 +52,11 @@ const CommandRow* find_command(std::string_view name) {
   return nullptr;
 }
 
+bool has_trait(const CommandBody& body, Trait trait) {
+  const auto* plain = get_if<PlainCommand>(&body);
+  return plain != nullptr && plain->row->is(trait);
+}
+
 std::span<const FlagRow> client_flags() {
   return kClientFlags;
 }

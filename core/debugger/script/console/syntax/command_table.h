@@ -2,7 +2,7 @@
 // menu, and nothing else lists the commands. To add a command, write a handler and a row in its group's file in
 // console/commands:
 //   CommandRow{.name = "back", .usage = "[N]", .help = "takes N steps back", .example = "back 3",
-//              .usual = "1", .act = back}
+//              .default_arguments = "1", .act = back}
 // Then let the test regenerate the manual's tables (docs/contributing/README.md).
 //   invariant: every example parses, and its text parses back to the same command.
 #pragma once
@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "script/console/syntax/command.h"
+#include "script/console/syntax/command_traits.h"
 #include "script/language/arguments.h"
 #include "sim/client/commands.h"
 
@@ -65,9 +66,11 @@ enum class Block : std::uint8_t {
 
 struct CommandRow {
   std::string_view name;
-  std::string_view alias = {};  // empty = none
-  Group group = Group::Client;  // set by command_table() from the file that defines the row
-  std::string_view usage = {};  // its arguments, without the name: see grammar.h
+  Traits traits = {};
+  CursorMove move = CursorMove::Skip;  // what its Outcome reports, unless the handler knows better
+  std::string_view alias = {};         // empty = none
+  Group group = Group::Client;         // set by command_table() from the file that defines the row
+  std::string_view usage = {};         // its arguments, without the name: see grammar.h
   std::span<const FlagRow> flags = {};
   Block block = Block::None;
   std::string_view help;
@@ -88,6 +91,9 @@ struct CommandRow {
   // Validates what the usage line cannot express. It is called during parsing.
   Result<void> (*check)(const Arguments& arguments) = nullptr;
   bool is_call = false;  // a client call, which also accepts client_flags()
+
+  bool is(Trait trait) const { return traits.has(trait); }
+  bool is_fault() const { return actions != nullptr || is(Trait::Disturbs); }
 };
 
 // All commands, ordered by group. It is defined in script/console/commands/table.cc, because the rows point to the
@@ -97,6 +103,9 @@ std::span<const CommandRow> command_table();
 std::span<const CommandRow> legacy_command_table();
 // Finds a command by name or alias. Returns null if there is none.
 const CommandRow* find_command(std::string_view name);
+
+// Whether it is a plain command whose row has the trait.
+bool has_trait(const CommandBody& body, Trait trait);
 
 // The flags common to all client calls: the client, the endpoint and the output format.
 std::span<const FlagRow> client_flags();

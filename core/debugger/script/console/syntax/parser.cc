@@ -228,4 +228,12 @@ Result<Command> parse_command_text(std::string_view file, std::string_view text)
   return parse_command(*first, block == Block::None ? std::vector<SourceLine>{} : rest);
 }
 
+std::optional<CommandBody> nested_command(const CommandBody& body) {
+  if (!has_trait(body, Trait::Nests)) return std::nullopt;
+  std::string line = get<PlainCommand>(body).arguments.text("TEXT");
+  std::ranges::replace(line, '%', '1');
+  const auto inner = parse_command_text("", line);
+  return inner ? std::optional(inner->body) : std::nullopt;
+}
+
 }  // namespace orrery::script

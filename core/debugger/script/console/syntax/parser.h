@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include "script/console/syntax/command.h"
@@ -40,5 +41,8 @@ class BlockParser {
 Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block = {});
 // Parses a string that holds one command and its block, as buttons and labs supply.
 Result<Command> parse_command_text(std::string_view file, std::string_view text);
+
+// The first line that a command such as `repeat` runs, or nothing if `body` nests none.
+std::optional<CommandBody> nested_command(const CommandBody& body);
 
 }  // namespace orrery::script

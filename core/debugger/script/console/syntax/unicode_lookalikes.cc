@@ -95,12 +95,6 @@ std::string plain_letters(std::string_view word) {
   return half_width(out);
 }
 
-// Commands whose arguments are prose.
-bool is_prose(const CommandRow& row) {
-  return row.name == "say" || row.name == "ask" || row.name == "task" || row.name == "hint" ||
-         row.name == "reading" || row.name == "goal" || row.name == "aim";
-}
-
 bool is_about_links(const CommandRow& row) {
   return row.usage.find("LINK") != std::string_view::npos &&
          row.usage.find("KEY") == std::string_view::npos;
@@ -122,7 +116,7 @@ class LineNormalizer {
       if (letter.look == Look::Blank) {
         out_.text += line_[at_] == '\t' ? '\t' : ' ';
         at_ += letter.size;
-      } else if (row_ != nullptr && is_prose(*row_)) {
+      } else if (row_ != nullptr && row_->is(Trait::HasProse)) {
         out_.text += line_.substr(std::exchange(at_, line_.size()));
       } else {
         word();

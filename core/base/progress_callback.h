@@ -3,18 +3,16 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 
 namespace orrery {
 
 struct ProgressCallback {
-  // null = cannot be canceled
-  bool (*go_on)(void* whose, std::uint64_t done, std::uint64_t all) = nullptr;
-  void* whose = nullptr;
+  std::function<bool(std::uint64_t done, std::uint64_t all)> go_on =
+      {};  // empty = cannot be canceled
 
   // `all` is 0 if the total is unknown. Returns false if the caller has canceled.
-  bool lasts(std::uint64_t done, std::uint64_t all) const {
-    return go_on == nullptr || go_on(whose, done, all);
-  }
+  bool lasts(std::uint64_t done, std::uint64_t all) const { return !go_on || go_on(done, all); }
 };
 
 }  // namespace orrery

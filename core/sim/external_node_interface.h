@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -16,19 +17,18 @@ namespace orrery::sim {
 
 struct ExternalNodeInterface {
   // Returns the reply of the member's program to its pending event. Fails if the program cannot be started.
-  using Answer = Result<Reply> (*)(void* whose, const World& world, std::uint32_t member);
-
-  Answer answer = nullptr;  // null if external nodes cannot be started
-  void* whose = nullptr;
+  // Empty if external nodes cannot be started.
+  std::function<Result<Reply>(const World& world, std::uint32_t member)> answer = {};
 
   // Sends the member's answered events from index `from` on to a second copy of the program, with tracing on, and
   // returns its replies; fewer if it ends. With `from` 0 that copy starts afresh, and otherwise it continues from the
   // last call. If there are no such events, it starts nothing and only takes note of what the programs have read.
-  using Trace = Result<std::vector<std::string>> (*)(void* whose, const World& world,
-                                                     std::uint32_t member, std::size_t from);
-  Trace trace = nullptr;  // null if programs cannot be traced
-  // Ends all processes, so that the next request starts the program as its files are then. May be null.
-  void (*restart)(void* whose) = nullptr;
+  // Empty if programs cannot be traced.
+  std::function<Result<std::vector<std::string>>(const World& world, std::uint32_t member,
+                                                 std::size_t from)>
+      trace = {};
+  // Ends all processes, so that the next request starts the program as its files are then. May be empty.
+  std::function<void()> restart = {};
 
   // Restarts in order to repeat a run. A variable or file that the run has read, and that is now gone, keeps its value.
   void restart_for(const World& recorded) const;

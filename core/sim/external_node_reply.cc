@@ -19,16 +19,15 @@ tl::unexpected<Error> no_reply(std::string_view why) {
 }  // namespace
 
 Result<Reply> ExternalNodeInterface::ask(const World& world, std::uint32_t member) const {
-  if (answer != nullptr) return answer(whose, world, member);
+  if (answer) return answer(world, member);
   return fail(Errc::Unsupported, text("n{} is implemented by the external program `{}`, but this "
                                       "Orrery command or view cannot start external programs",
                                       member, world.config().program));
 }
 
 void ExternalNodeInterface::restart_for(const World& recorded) const {
-  if (restart != nullptr) restart(whose);
-  if (trace != nullptr)
-    (void)trace(whose, recorded, 1, recorded.member(1).program()->answers.size());
+  if (restart) restart();
+  if (trace != nullptr) (void)trace(recorded, 1, recorded.member(1).program()->answers.size());
 }
 
 Result<void> ExternalNodeInterface::settle(World& world) const {

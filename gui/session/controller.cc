@@ -169,10 +169,11 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
   become_busy(script::has_trait(command.body, script::Trait::Replays)
                   ? "Building and replaying your program."
                   : "");
-  session().interpreter().set_look_up(&LongWork::keeps_going, &work_);
+  session().interpreter().set_look_up(work_.look_up());
   session().set_progress_callback(progress_callback());
   session().grant(capabilities());
-  session().interpreter().set_before_adopt(&Controller::keep_replaced, this);
+  session().interpreter().set_before_adopt(
+      [this](const script::DebuggedRun& old) { keep_replaced(old); });
   // A script is played like a lab, but has no answer that `why` and `without --fix` could give away.
   const bool may_reveal = interpreter().in_lab() && lab().source.ends_with(".crank") &&
                           (script::arguments_of(command.body, "why") != nullptr ||
@@ -182,8 +183,8 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
       session().execute(command, line, course::raft_grader::check_requirement);
   if (may_reveal) session().interpreter().enter_lab();
   session().set_view_to_save({});
-  session().interpreter().set_before_adopt(nullptr, nullptr);
-  if (replaced_) replaced_->interpreter().set_before_adopt(nullptr, nullptr);
+  session().interpreter().set_before_adopt({});
+  if (replaced_) replaced_->interpreter().set_before_adopt({});
   become_idle();
   return outcome;
 }

@@ -405,7 +405,7 @@ class Controller : public scene::RunFacts {
   void enter_run();
   void return_to_run();
   void begin(RunDocument next);
-  static void keep_replaced(void* controller, const script::Interpreter& replaced);
+  void keep_replaced(const script::DebuggedRun& replaced);
   void show_edited_function();
   bool opens_own_run(const script::Command& command) const;
   bool separate_replaced(const script::Command& command);

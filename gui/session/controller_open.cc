@@ -110,7 +110,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   }
   auto lesson = std::make_unique<Lesson>(Lesson{.course = std::move(*course)});
   lesson->record = std::move(*given);
-  lesson->course.set_look_up(&LongWork::keeps_going, &work_);
+  lesson->course.set_look_up(work_.look_up());
   lesson->course.grant_script(capabilities().for_opened_file());
   const bool is_script = lab->source.ends_with(".crank");
   lesson->stepping = is_script ? Stepping::Script : stepping;
@@ -193,7 +193,7 @@ Result<script::Outcome> Controller::take_over(const std::string& line, std::uint
   script::Outcome outcome;
   work("Opening.", [&](const ProgressCallback& progress_callback) {
     run->set_progress_callback(progress_callback);
-    run->interpreter().set_look_up(&LongWork::keeps_going, &work_);
+    run->interpreter().set_look_up(work_.look_up());
     outcome = run->execute(*command, line);
     if (!outcome.error) look_through(*run, progress_callback);
   });

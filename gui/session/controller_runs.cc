@@ -131,10 +131,9 @@ bool Controller::close_run(RunId id, Unsaved unsaved) {
 
 // Searches run copies of the interpreter, which must be ignored. A script may replace the run several times, but only
 // the first run has the user's work.
-void Controller::keep_replaced(void* controller, const script::Interpreter& replaced) {
-  auto& self = *static_cast<Controller*>(controller);
-  if (&replaced != &self.interpreter() || self.replaced_) return;
-  self.replaced_ = std::make_unique<course::FileSession>(self.session());
+void Controller::keep_replaced(const script::DebuggedRun& replaced) {
+  if (&replaced != &interpreter() || replaced_) return;
+  replaced_ = std::make_unique<course::FileSession>(session());
 }
 
 // Whether the command has replaced the run with one that is no part of a lab. What is typed during a lab may be the

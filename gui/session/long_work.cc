@@ -22,19 +22,18 @@ std::string LongWork::description() const {
 }
 
 ProgressCallback LongWork::progress_callback() {
-  const auto go_on = [](void* work, std::uint64_t done, std::uint64_t all) {
-    auto& self = *static_cast<LongWork*>(work);
-    self.percent_done_ = all == 0 ? 0 : done * 100 / all;
-    self.poll_(done, all);
-    return !self.is_stopped_;
-  };
-  return {.go_on = go_on, .whose = this};
+  return {[this](std::uint64_t done, std::uint64_t all) {
+    percent_done_ = all == 0 ? 0 : done * 100 / all;
+    poll_(done, all);
+    return !is_stopped_;
+  }};
 }
 
-bool LongWork::keeps_going(void* work) {
-  auto& self = *static_cast<LongWork*>(work);
-  self.poll_(0, 0);
-  return !self.is_stopped_;
+std::function<bool()> LongWork::look_up() {
+  return [this] {
+    poll_(0, 0);
+    return !is_stopped_;
+  };
 }
 
 tl::unexpected<Error> LongWork::refusal() {

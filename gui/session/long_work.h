@@ -32,8 +32,8 @@ class LongWork {
   std::string description() const;
 
   ProgressCallback progress_callback();
-  // The interpreter's look-up function. `work` is a LongWork.
-  static bool keeps_going(void* work);
+  // The interpreter's look-up function.
+  std::function<bool()> look_up();
   // The error of an action that must wait for the work to end.
   static tl::unexpected<Error> refusal();
 

@@ -20,9 +20,8 @@ struct Counter {
   probes::Recording recording;
   std::size_t values = 0;
 
-  static bool forget(void* self, std::uint64_t, std::uint64_t) {
-    auto& counter = *static_cast<Counter*>(self);
-    counter.values += std::exchange(counter.recording, {}).values.size();
+  bool forget() {
+    values += std::exchange(recording, {}).values.size();
     return true;
   }
 };
@@ -40,7 +39,8 @@ TEST(RecordedReplay, GivesTheSavedDigests) {
     ASSERT_TRUE(run) << run.error().detail;
     Counter counter;
     const probes::Recorder recorder(counter.recording, {.has_values = true});
-    const auto replayed = replay(path, *run, {Counter::forget, &counter});
+    const auto replayed =
+        replay(path, *run, {[&](std::uint64_t, std::uint64_t) { return counter.forget(); }});
     EXPECT_TRUE(replayed) << replayed.error().detail;
     values += counter.values + counter.recording.values.size();
     ++runs;

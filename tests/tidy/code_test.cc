@@ -30,6 +30,7 @@ bool allocates_by_hand(const File& file) {
 struct Ban {
   const char* word;
   const char* why;
+  bool is_only_for_state = false;  // code that merely drives a World may use it
 };
 
 constexpr std::array kBans{
@@ -48,9 +49,10 @@ constexpr std::array kBans{
     Ban{"<unordered_map>", "hash order leaks: OrderedMap or a sorted vector"},
     Ban{"<unordered_set>", "hash order leaks: OrderedMap or a sorted vector"},
     Ban{"std::hash", "differs between libraries: digest_of"},
-    Ban{"std::function", "cannot be compared or copied as state: a variant and free functions"},
-    Ban{"std::shared_ptr", "compares by address: CopyOnWrite"},
-    Ban{"virtual", "closed sets are variants"},
+    Ban{"std::function", "cannot be compared or copied as state: a variant and free functions",
+        true},
+    Ban{"std::shared_ptr", "compares by address: CopyOnWrite", true},
+    Ban{"virtual", "closed sets are variants", true},
     Ban{"rand(", "random numbers come from base/draws.h"},
     Ban{"time(nullptr", "time is Nanos in the world"},
     Ban{"getenv", "the environment is core/tools/platform's"},
@@ -87,29 +89,27 @@ bool is_recorder_slot(const File& file) {
          file.path == "core/base/switches/bug_scope.h";
 }
 
+bool may_hold_state(const File& file) {
+  return file.in("core/base") || file.in("core/cluster") || file.in("core/sim");
+}
+
 // Code that drives a World or handles files on the host is exempt from single bans, because no World holds it.
 bool is_exempt(const File& file, const Ban& ban) {
   const std::string_view word = ban.word;
+  if (ban.is_only_for_state && !may_hold_state(file)) return true;
   // The gradebook unpacks submissions into temporary folders and copies them.
-  if (file.in("core/tools/course/gradebook"))
-    return word == "<filesystem>" || word == "std::shared_ptr";
-  // A scenario passes the conditions that it waits for as parameters.
-  if (file.path.starts_with("core/tools/course/raft_grader/scenario"))
-    return word == "std::function";
-  // A question of Why? evaluates its condition in other worlds, and is no part of one.
-  if (file.path == "core/debugger/explain/question/condition.h") return word == "std::function";
-  // Why? replays a scenario's lines, which only a layer above it can play.
-  if (file.path == "core/debugger/explain/scenario_replays.h") return word == "virtual";
+  if (file.in("core/tools/course/gradebook")) return word == "<filesystem>";
   // The files of the Source layout are read once, by whichever thread asks first.
   if (file.path == "core/debugger/source/source_lookup.cc") return word == "<mutex>";
-  // A recording and a student's linked file belong to the debugger.
-  if (file.path.starts_with("core/base/probes/recording.") ||
-      file.path == "core/debugger/source/student_file.cc") {
-    return word == "std::shared_ptr";
+  // A recording belongs to the debugger.
+  if (file.path.starts_with("core/base/probes/recording.")) return ban.is_only_for_state;
+  // The callbacks of those who step or check a world.
+  if (file.path == "core/base/progress_callback.h" ||
+      file.path == "core/sim/external_node_interface.h" ||
+      file.path == "core/sim/linearizability/checker.h") {
+    return word == "std::function";
   }
-  if (is_recorder_slot(file)) return word == "thread_local";
-  // Copies of a session share one temporary folder.
-  return file.path == "core/debugger/session/script_files.h" && word == "std::shared_ptr";
+  return is_recorder_slot(file) && word == "thread_local";
 }
 
 TEST(SourceRules, SimulationCodeUsesNoBannedSourceOfNondeterminism) {

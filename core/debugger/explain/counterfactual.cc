@@ -1,6 +1,7 @@
 #include "explain/counterfactual.h"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <utility>
 
@@ -139,7 +140,8 @@ class WhatIfRun {
     const auto has_line = [&](std::size_t step) { return lines.line_of_fault(step).has_value(); };
     const auto plays = [&](const std::vector<std::size_t>& omitted) {
       lines.begin(omitted);
-      while (!lines.is_done() && goes_on()) lines.advance({&WhatIfRun::poll, this});
+      while (!lines.is_done() && goes_on())
+        lines.advance({std::bind_front(&WhatIfRun::poll, this)});
       return !is_canceled_ && !lines.has_failed();
     };
     return !change.omitted.empty() && std::ranges::all_of(change.omitted, has_line) && plays({}) &&
@@ -147,13 +149,12 @@ class WhatIfRun {
   }
 
   // A caller that has canceled is not asked again, not even from within a line.
-  static bool poll(void* run, std::uint64_t done, std::uint64_t all) {
-    WhatIfRun& self = *static_cast<WhatIfRun*>(run);
-    self.is_canceled_ = self.is_canceled_ || !self.progress_callback_.lasts(done, all);
-    return !self.is_canceled_;
+  bool poll(std::uint64_t done, std::uint64_t all) {
+    is_canceled_ = is_canceled_ || !progress_callback_.lasts(done, all);
+    return !is_canceled_;
   }
 
-  bool goes_on() { return poll(this, 0, 0); }
+  bool goes_on() { return poll(0, 0); }
 
   void finish_trial() {
     while (trials_.is_pending() && goes_on()) trials_.advance(kSlice);

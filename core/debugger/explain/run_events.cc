@@ -51,7 +51,7 @@ void match_events(RunEvents& here, RunEvents& there) {
   mark_shared(there, here);
 }
 
-bool has_quorum(const sim::World& world) {
+bool has_connected_majority(const sim::World& world) {
   const server::VolatileState* memory = sim::find_furthest(world);
   if (memory == nullptr) return false;
   const auto voters = memory->raft.cluster().voters.ids();

@@ -43,7 +43,7 @@ using RunEvents = std::vector<StoryRecord>;
 // Sets `is_shared` in both lists.
 void match_events(RunEvents& here, RunEvents& there);
 // Whether a majority of the voters is running and connected.
-bool has_quorum(const sim::World& world);
+bool has_connected_majority(const sim::World& world);
 
 class EventRecorder {
  public:

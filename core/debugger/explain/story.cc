@@ -268,7 +268,8 @@ class StoryTeller {
       const sim::Action action = timeline_.action_before(step);
       if (!narration::is_act_of_people(action) || holds_alternative<sim::Submit>(action)) continue;
       const sim::World then = timeline_.world_at(step);
-      if (has_quorum(then)) return "no quorum until " + narration::time_text(then.now());
+      if (has_connected_majority(then))
+        return "no quorum until " + narration::time_text(then.now());
     }
     return "no quorum";
   }
@@ -279,7 +280,7 @@ class StoryTeller {
     if (blockers.empty()) return hitch.clause;
     const sim::World then = timeline_.world_at(hitch.told.step);
     // A quorum would be of no use to a member that is cut off.
-    const bool lacks_quorum = !has_quorum(then) && blockers.size() >= 2 &&
+    const bool lacks_quorum = !has_connected_majority(then) && blockers.size() >= 2 &&
                               !trace::is_isolated(then, server::member_address(hitch.told.member));
     return text("{} while {}{}", hitch.clause,
                 trace::blockers_text(then, blockers, trace::Tense::Past),
@@ -485,8 +486,8 @@ class StoryTeller {
       if (holds_alternative<sim::Crash>(timeline_.action_before(one.told.step)))
         row.here->sentence = text("{} {}", one.told.sentence, row.here->sentence);
     }
-    const bool ends_quorum = has_quorum(timeline_.world_at(fault.steps.front() - 1)) &&
-                             !has_quorum(timeline_.world_at(fault.step()));
+    const bool ends_quorum = has_connected_majority(timeline_.world_at(fault.steps.front() - 1)) &&
+                             !has_connected_majority(timeline_.world_at(fault.step()));
     if (ends_quorum && !row.is_shared && timeline_.world().member_count() > 1)
       row.here->sentence += text(" That leaves {}.", no_quorum_since(fault.step()));
     row.here->sentence += recovery_from(fault);

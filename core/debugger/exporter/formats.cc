@@ -17,11 +17,7 @@ class TwoPhaseProgress {
 
   ProgressCallback half() {
     ++half_;
-    return {.go_on =
-                [](void* self, std::uint64_t done, std::uint64_t all) {
-                  return static_cast<TwoPhaseProgress*>(self)->lasts(done, all);
-                },
-            .whose = this};
+    return {[this](std::uint64_t done, std::uint64_t all) { return lasts(done, all); }};
   }
 
   bool has_ended() const { return has_ended_; }

@@ -25,13 +25,10 @@ struct ObservedStep {
   const probes::Recording& recording;  // not state
   std::vector<server::Packet> sent = {};
 
-  static void notify(void* self, std::size_t at) {
-    const auto& step = *static_cast<const ObservedStep*>(self);
-    const ProbeEvent& event = step.recording.events[at];
-    if (event.begins_line() || event.kind == ProbeEvent::Kind::Leave) {
-      step.observer.look(step.observer.self,
-                         {step.world, step.sent.size(), static_cast<std::uint32_t>(at)});
-    }
+  void notify(std::size_t at) const {
+    const ProbeEvent& event = recording.events[at];
+    if (event.begins_line() || event.kind == ProbeEvent::Kind::Leave)
+      observer({world, sent.size(), static_cast<std::uint32_t>(at)});
   }
 };
 
@@ -45,7 +42,10 @@ StepTrace record_step(const sim::World& before, const sim::Action& action,
   sim::World world = before;
   const sim::CallRecorder student(before);
   ObservedStep observed{observer, world, out.recording};
-  if (observer.look != nullptr) options.observer = {ObservedStep::notify, &observed};
+  const auto notify = [](void* self, std::size_t at) {
+    static_cast<ObservedStep*>(self)->notify(at);
+  };
+  if (observer) options.observer = {notify, &observed};
   try {
     const StepRoot live(world, action, out.member);
     const probes::Recorder recorder(out.recording, live.added_to(options), &out.guards);

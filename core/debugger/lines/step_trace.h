@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -48,10 +49,7 @@ struct LiveStep {
   std::uint32_t event = 0;  // which begins a line or ends a call
 };
 
-struct StepObserver {
-  void (*look)(void* self, const LiveStep& live) = nullptr;
-  void* self = nullptr;
-};
+using StepObserver = std::function<void(const LiveStep& live)>;
 
 // The member whose code an action runs, or 0.
 std::uint32_t acting_member(const sim::Action& action);

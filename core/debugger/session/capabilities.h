@@ -10,19 +10,17 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <string>
+#include <utility>
 
 #include "base/result.h"
 #include "sim/config.h"
 
 namespace orrery::course {
 
-// Asks the user whether the program that a file names may be started.
-struct ProgramPrompt {
-  // Null if there is no user to ask.
-  bool (*approves)(void* whose, const std::string& program) = nullptr;
-  void* whose = nullptr;  // the context pointer that is passed to `approves`
-};
+// Asks the user whether the program that a file names may be started. Empty if there is no user to ask.
+using ProgramPrompt = std::function<bool(const std::string& program)>;
 
 struct Capabilities {
   // Which external nodes (cluster --program) may be started. Each level includes the ones before it.
@@ -52,7 +50,7 @@ struct Capabilities {
             .reads_files = true,
             .writes_files = true,
             .listens = true,
-            .prompt = user_prompt};
+            .prompt = std::move(user_prompt)};
   }
 
   // For --trust, which extends the user's capabilities to every file that is opened.

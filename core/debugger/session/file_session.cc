@@ -17,6 +17,7 @@
 #include "script/console/expected_output_comparison.h"
 #include "script/console/runs/debugger_setup.h"
 #include "script/console/runs/run_file.h"
+#include "script/console/script_cursor.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/command_table.h"
@@ -235,7 +236,7 @@ void FileSession::prepare_for(const script::Script& script) {
   const auto is_of_lab = [](const script::Command* command) {
     return holds_alternative<script::Ask>(command->body) || is_command(command->body, {"task"});
   };
-  if (std::ranges::any_of(commands_of(script), is_of_lab)) interpreter_.campaign_alone();
+  if (std::ranges::any_of(commands_of(script), is_of_lab)) interpreter_.note_lab_script();
 }
 
 script::Outcome FileSession::execute(const script::Command& command, std::string line) {
@@ -260,7 +261,7 @@ script::Outcome FileSession::execute(const script::Script& script, std::size_t b
 }
 
 void FileSession::note_comment(const std::string& comment) {
-  if (!interpreter_.campaigns_alone()) scenario().record_comment(interpreter_, comment);
+  if (!interpreter_.is_lab_run()) scenario().record_comment(interpreter_, comment);
 }
 
 script::Outcome FileSession::carry_out(const script::Command& command, std::string line,
@@ -268,12 +269,9 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   const bool is_new_run = holds_alternative<script::Cluster>(command.body);
   program_gate_->begin_command(capabilities_,
                                is_new_run ? "" : interpreter_.world().config().program);
-  const auto replays = [](void* session) {
-    auto& self = *static_cast<FileSession*>(session);
-    return scenario::replays_of(self.scenario(), self.interpreter_,
-                                self.interpreter_.progress_callback());
-  };
-  interpreter_.set_scenario_source({replays, this});
+  interpreter_.set_scenario_source([this] {
+    return scenario::replays_of(scenario(), interpreter_, interpreter_.progress_callback());
+  });
   scenario::PlayedCommand played =
       scenario::play_command(interpreter_, command, std::move(line), written);
   interpreter_.set_scenario_source({});
@@ -363,7 +361,7 @@ Result<void> FileSession::write(const std::string& name, const script::TextPlace
                                 script::Outcome& outcome, Writer writer) {
   // The files of a lab's setup and of a built-in lab's solutions must not replace or clutter the student's.
   const bool is_setup = !interpreter_.in_lab() && outcome.quiet;
-  const bool belongs_to_lab = interpreter_.campaigns_alone() && !name.starts_with('/') &&
+  const bool belongs_to_lab = interpreter_.is_lab_run() && !name.starts_with('/') &&
                               (is_setup || is_in_built_in_lab(from.file));
   const auto path = files_.to_write(name, belongs_to_lab ? Capabilities() : capabilities_);
   if (!path) return fail(path.error());
@@ -605,27 +603,24 @@ Result<void> FileSession::include(const script::Script& script, Failures failure
   const auto original =
       failures == Failures::AreResults ? scenario::with_failing_lines(script) : std::nullopt;
   const script::Script& played = original ? *original : script;
-  const auto play_block = [&](std::size_t block) -> Result<void> {
-    script::Outcome printed;
-    for (std::size_t index = 0; index < played.blocks[block].commands.size(); ++index) {
-      const script::Command& command = played.blocks[block].commands[index];
-      const script::Outcome one = execute(played, block, index);
-      std::ranges::copy(one.pieces, std::back_inserter(outcome.pieces));
-      std::ranges::copy(one.pieces, std::back_inserter(printed.pieces));
-      outcome.exit_status = one.exit_status;
-      const bool may_fail = failures == Failures::AreResults &&
-                            is_result(one, command, original.has_value(), interpreter_);
-      if (one.error && !may_fail) return fail(*one.error);
-      if (one.error) outcome.add(script::Piece::Kind::Error, one.error->detail + "\n");
-      if (!holds_alternative<std::monostate>(one.demand))
-        return script::fail_at(command.place, "this command is not allowed in an included script");
-    }
+  const auto execute_at = [&](const script::ScriptCursor& at) -> Result<script::Outcome> {
+    const script::Command& command = at.command(played);
+    script::Outcome one = execute(played, at.block(), at.index());
+    std::ranges::copy(one.pieces, std::back_inserter(outcome.pieces));
+    outcome.exit_status = one.exit_status;
+    const bool may_fail = failures == Failures::AreResults &&
+                          is_result(one, command, original.has_value(), interpreter_);
+    if (one.error && !may_fail) return fail(*one.error);
+    if (one.error) outcome.add(script::Piece::Kind::Error, one.error->detail + "\n");
+    if (!holds_alternative<std::monostate>(one.demand))
+      return script::fail_at(command.place, "this command is not allowed in an included script");
+    return one;
+  };
+  const auto end_block = [&](std::size_t block, const script::Outcome& printed) {
     return compare(played.file, played.blocks[block], printed);
   };
-  Result<void> done;
   ++depth_;
-  for (std::size_t block = 0; done && block < played.blocks.size(); ++block)
-    done = play_block(block);
+  auto done = script::play_script(played, execute_at, end_block);
   --depth_;
   return done;
 }

@@ -57,36 +57,36 @@ void remember_own_program(const std::string& program) {
 }
 
 sim::ExternalNodeInterface ProgramGate::programs() {
-  const auto answer = [](void* whose, const sim::World& world,
-                         std::uint32_t member) -> Result<sim::Reply> {
-    auto& gate = *static_cast<ProgramGate*>(whose);
-    const auto admitted = gate.admit(world.config().program);
-    return admitted ? gate.pool_.programs().ask(world, member) : fail(admitted.error());
+  const auto answer = [this](const sim::World& world, std::uint32_t member) {
+    return admit(world.config().program).and_then([&] {
+      return pool_.programs().ask(world, member);
+    });
   };
-  // A panel asks for traces while it is drawn, which is no time to ask the user a question.
-  const auto trace = [](void* whose, const sim::World& world, std::uint32_t member,
-                        std::size_t from) -> Result<std::vector<std::string>> {
-    auto& gate = *static_cast<ProgramGate*>(whose);
-    const bool was_declined = std::exchange(gate.was_declined_, true);
-    const std::string& program = world.config().program;
-    const bool may_start = gate.capabilities_.programs != Capabilities::Programs::None;
-    if (may_start && !gate.admitted_.contains(program) && is_own_program(program)) {
-      gate.approve(program);
-    }
-    const bool was_in_command = std::exchange(gate.is_in_command_, false);
-    const auto admitted = gate.admit(program);
-    gate.was_declined_ = was_declined;
-    gate.is_in_command_ = was_in_command;
-    if (!admitted) return fail(admitted.error());
-    const sim::ExternalNodeInterface pool = gate.pool_.programs();
-    if (pool.trace == nullptr) return fail(Errc::Unsupported, "the program cannot be started here");
-    return pool.trace(pool.whose, world, member, from);
+  const auto trace = [this](const sim::World& world, std::uint32_t member,
+                            std::size_t from) -> Result<std::vector<std::string>> {
+    if (const auto admitted = admit_silently(world.config().program); !admitted)
+      return fail(admitted.error());
+    const sim::ExternalNodeInterface pool = pool_.programs();
+    if (!pool.trace) return fail(Errc::Unsupported, "the program cannot be started here");
+    return pool.trace(world, member, from);
   };
-  const auto restart = [](void* whose) {
-    const sim::ExternalNodeInterface pool = static_cast<ProgramGate*>(whose)->pool_.programs();
-    if (pool.restart != nullptr) pool.restart(pool.whose);
+  const auto restart = [this] {
+    const sim::ExternalNodeInterface pool = pool_.programs();
+    if (pool.restart) pool.restart();
   };
-  return {.answer = answer, .whose = this, .trace = trace, .restart = restart};
+  return {.answer = answer, .trace = trace, .restart = restart};
+}
+
+// A panel asks for traces while it is drawn, which is no time to ask the user a question.
+Result<void> ProgramGate::admit_silently(const std::string& program) {
+  const bool may_start = capabilities_.programs != Capabilities::Programs::None;
+  if (may_start && !admitted_.contains(program) && is_own_program(program)) approve(program);
+  const bool was_declined = std::exchange(was_declined_, true);
+  const bool was_in_command = std::exchange(is_in_command_, false);
+  auto admitted = admit(program);
+  was_declined_ = was_declined;
+  is_in_command_ = was_in_command;
+  return admitted;
 }
 
 Result<void> ProgramGate::build(const std::string& program,
@@ -119,8 +119,7 @@ Result<void> ProgramGate::admit(const std::string& program) {
   bool is_admitted = is_named || level == Programs::Any;
   if (!is_admitted && level != Programs::None && !was_declined_) {
     const ProgramPrompt& prompt = capabilities_.prompt;
-    is_admitted = is_own_program(program) ||
-                  (prompt.approves != nullptr && prompt.approves(prompt.whose, program));
+    is_admitted = is_own_program(program) || (prompt && prompt(program));
     was_declined_ = !is_admitted;
   }
   if (is_admitted) {

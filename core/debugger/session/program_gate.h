@@ -30,6 +30,8 @@ class ProgramGate {
   Result<void> admit(const std::string& program);
 
  private:
+  Result<void> admit_silently(const std::string& program);
+
   node_runner::NodeProcessPool pool_;
   Capabilities capabilities_;
   bool is_in_command_ = false;

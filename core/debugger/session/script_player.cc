@@ -1,7 +1,6 @@
 #include "session/script_player.h"
 
 #include <algorithm>
-#include <iterator>
 #include <limits>
 #include <optional>
 #include <utility>
@@ -28,23 +27,12 @@ Result<ScriptPlayer> ScriptPlayer::open(const std::string& file, const Variation
   ScriptPlayer play(std::move(*script));
   play.session_.vary(variation);
   play.session_.prepare_for(play.script_);
-  play.skip_empty_blocks();
   return play;
 }
 
-void ScriptPlayer::skip_empty_blocks() {
-  while (block_ < script_.blocks.size() && command_ == script_.blocks[block_].commands.size()) {
-    ++block_;
-    command_ = 0;
-    output_ = {};
-  }
-}
-
 LabScene ScriptPlayer::next() {
-  skip_empty_blocks();
   check(!done(), "the play has another scene");
-  const script::ScriptBlock& block = script_.blocks[block_];
-  LabScene scene{.command = block.commands[command_], .line = {}, .outcome = {}};
+  LabScene scene{.command = cursor_.command(script_), .line = {}, .outcome = {}};
   scene.line = script::to_text(scene.command.body);
   ++position_;
   if (looks_at_invariants_ && begins_again(scene.command.body)) {
@@ -52,7 +40,7 @@ LabScene ScriptPlayer::next() {
   }
   const sim::Timeline& timeline = session_.interpreter().timeline();
   scene.from = timeline.position();
-  scene.outcome = session_.execute(script_, block_, command_);
+  scene.outcome = session_.execute(script_, cursor_.block(), cursor_.index());
   if (begins_again(scene.command.body)) scene.from = timeline.position();
   if (holds_alternative<script::Listen>(scene.outcome.demand)) {
     scene.outcome.error =
@@ -62,16 +50,18 @@ LabScene ScriptPlayer::next() {
             "`orrery console` or in the debugger")
             .value();
   }
-  std::ranges::copy(scene.outcome.pieces, std::back_inserter(output_.pieces));
-  if (!scene.outcome.error && ++command_ == block.commands.size()) {
-    const auto same = session_.compare(script_.file, block, output_);
+  const auto end_block = [&](std::size_t block, const script::Outcome& printed) {
+    auto same = session_.compare(script_.file, script_.blocks[block], printed);
+    if (same && script_.blocks[block].has_expectation) ++held_;
+    return same;
+  };
+  if (!scene.outcome.error) {
+    const auto same = cursor_.advance(script_, scene.outcome, end_block);
     if (!same) scene.outcome.error = same.error();
-    if (same && block.has_expectation) ++held_;
   }
   if (!scene.outcome.error && !is_unseen_) foresee(scene);
   ended_ = scene.outcome.error || holds_alternative<script::Quit>(scene.outcome.demand);
   if (!scene.outcome.error && script::has_trait(scene.command.body, script::Trait::Checks)) ++held_;
-  skip_empty_blocks();
   return scene;
 }
 
@@ -99,7 +89,6 @@ void ScriptPlayer::foresee(LabScene& scene) const {
   ScriptPlayer ahead = *this;
   ahead.is_unseen_ = true;
   ahead.looks_at_invariants_ = false;
-  ahead.skip_empty_blocks();
   while (!ahead.done()) {
     const LabScene next = ahead.next();
     scene.outcome.error = next.outcome.error;
@@ -146,13 +135,21 @@ Result<script::Script> rewrite(script::Script script, const Capabilities& capabi
   FileSession session;
   session.prepare_for(script);
   session.grant(capabilities);
-  return script::play_script(std::move(script), script::PlayMode::Rewrite,
-                             [&](const script::Command& command) -> Result<std::string> {
-                               const script::Outcome outcome =
-                                   session.execute(command, script::to_text(command.body));
-                               if (outcome.error) return fail(*outcome.error);
-                               return script::output_of(outcome);
-                             });
+  const auto execute = [&](const script::ScriptCursor& at) -> Result<script::Outcome> {
+    const script::Command& command = at.command(script);
+    script::Outcome outcome = session.execute(command, script::to_text(command.body));
+    if (outcome.error) return fail(*outcome.error);
+    return outcome;
+  };
+  const auto end_block = [&](std::size_t number, const script::Outcome& printed) {
+    script::ScriptBlock& block = script.blocks[number];
+    block.expected = script::line_texts(script::output_of(printed));
+    block.has_expectation = block.has_expectation || !block.expected.empty();
+    return Result<void>();
+  };
+  if (const auto played = script::play_script(script, execute, end_block); !played)
+    return fail(played.error());
+  return script;
 }
 
 }  // namespace orrery::course

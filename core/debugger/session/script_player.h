@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "explain/narration/branch_summary.h"
+#include "script/console/script_cursor.h"
 #include "script/console/syntax/script.h"
 #include "session/file_session.h"
 
@@ -30,12 +31,12 @@ struct ViolatedInvariant {
 
 class ScriptPlayer {
  public:
-  explicit ScriptPlayer(script::Script script) : script_(std::move(script)) {}
+  explicit ScriptPlayer(script::Script script) : script_(std::move(script)), cursor_(script_) {}
 
   // Reads the script. Errors name file, line and column.
   static Result<ScriptPlayer> open(const std::string& file, const Variation& variation = {});
 
-  bool done() const { return ended_ || block_ == script_.blocks.size(); }
+  bool done() const { return ended_ || cursor_.is_at_end(script_); }
 
   // Executes the next command, and compares the output at the end of its block. A question is returned with its
   // answer, even though the simulation shows it only at `reveal`.
@@ -73,16 +74,13 @@ class ScriptPlayer {
   std::size_t held() const { return held_; }
 
  private:
-  void skip_empty_blocks();
   void foresee(LabScene& scene) const;
   void find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ended_by);
 
   script::Script script_;
   FileSession session_;
-  std::size_t block_ = 0;
-  std::size_t command_ = 0;  // within the block
+  script::ScriptCursor cursor_;
   std::size_t position_ = 0;
-  script::Outcome output_;  // of the block so far
   std::size_t held_ = 0;
   std::vector<ViolatedInvariant> broken_;  // in worlds that have ended
   bool looks_at_invariants_ = false;

@@ -25,8 +25,7 @@ class QueueWatcher {
   }
 
   StepObserver observer() {
-    return {[](void* self, const LiveStep& live) { static_cast<QueueWatcher*>(self)->look(live); },
-            this};
+    return [this](const LiveStep& live) { look(live); };
   }
   const FoundEvents& put() const { return put_; }
   const FoundEvents& taken() const { return taken_; }

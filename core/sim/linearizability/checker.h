@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,9 +23,8 @@ namespace orrery::linearizability {
 // there.
 struct HistoryBudget {
   std::size_t bytes = std::size_t{1} << 30;  // the memory limit for visited states
-  bool (*go_on)(void* whose) = nullptr;      // returns false to cancel the search
-  void* whose = nullptr;
-  std::uint64_t tries = 0;  // the limit for one search; 0 = unlimited
+  std::function<bool()> go_on = {};          // returns false to cancel the search
+  std::uint64_t tries = 0;                   // the limit for one search; 0 = unlimited
 };
 
 enum class Order : std::uint8_t { Exists, None, NotKnown };

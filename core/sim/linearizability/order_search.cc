@@ -262,7 +262,7 @@ bool OrderSearch::has_budget() {
                             (choices_.size() + changes_.size()) * sizeof(Choice);
   if (bytes > budget_.bytes) {
     shortage_ = ExhaustedLimit::Memory;
-  } else if (budget_.go_on != nullptr && !budget_.go_on(budget_.whose)) {
+  } else if (budget_.go_on && !budget_.go_on()) {
     shortage_ = ExhaustedLimit::Time;
   } else if (budget_.tries != 0 && tries_ > budget_.tries) {
     shortage_ = ExhaustedLimit::Tries;

@@ -126,11 +126,10 @@ script::Outcome redirected(script::Outcome outcome, const script::ShellCommand& 
   return outcome;
 }
 
-bool goes_on_trying(void* whose) {
-  auto& line = *static_cast<ProgressLine*>(whose);
+bool goes_on_trying(ProgressLine& line) {
   if (line.is_due())
     line.show(text("Trying faults, {:.0f} s so far. Ctrl-C stops.", line.seconds()));
-  return goes_on(nullptr);
+  return goes_on();
 }
 
 std::string history_file() {
@@ -140,7 +139,7 @@ std::string history_file() {
 
 }  // namespace
 
-bool goes_on(void* /*whose*/) {
+bool goes_on() {
   return !platform::Interrupt::came();
 }
 
@@ -151,7 +150,7 @@ Repl::Repl(course::FileSession& session, course::OutputFormat style)
           [&session](const std::string& line) { return candidates(session, line); },
           [](const std::string& line) { return !script::names_a_password(line); }),
       style_(style) {
-  session_.interpreter().set_look_up(goes_on, nullptr);
+  session_.interpreter().set_look_up(goes_on);
   session_.grant(user_capabilities());
 }
 
@@ -410,15 +409,16 @@ void Repl::print_executed(const script::Command& command) {
 // Retries across a leader election, as a user would, and hides the premature response.
 script::Outcome Repl::execute(const script::Command& command) {
   // Ctrl-C stops a typed `save` or `load`. A closed terminal does not, since that would lose the run.
-  session_.set_progress_callback({.go_on = [](void*, std::uint64_t, std::uint64_t) {
+  session_.set_progress_callback({.go_on = [](std::uint64_t, std::uint64_t) {
     return !platform::Interrupt::came() || platform::DeferredHangup::came();
   }});
   std::optional<ProgressLine> progress;
   if (script::arguments_of(command.body, "outcomes") != nullptr)
-    session_.interpreter().set_look_up(goes_on_trying, &progress.emplace());
+    session_.interpreter().set_look_up(
+        [&line = progress.emplace()] { return goes_on_trying(line); });
   script::Outcome outcome = session_.execute(command, script::to_text(command.body),
                                              course::raft_grader::check_requirement);
-  if (progress) session_.interpreter().set_look_up(goes_on, nullptr);
+  if (progress) session_.interpreter().set_look_up(goes_on);
   session_.set_progress_callback({});
   for (int turn = 0; turn < kTurns && !outcome.error; ++turn) {
     const auto again = script::once_more(session_.interpreter(), command.body);

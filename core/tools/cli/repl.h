@@ -23,7 +23,7 @@
 namespace orrery::cli {
 
 // An Interpreter::LookUp that returns false once Ctrl-C has been pressed.
-bool goes_on(void* whose);
+bool goes_on();
 
 class Repl {
  public:

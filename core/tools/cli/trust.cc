@@ -12,7 +12,7 @@ namespace orrery::cli {
 namespace {
 
 // The program is shown with escapes, so that control characters in it cannot disguise it.
-bool approves_on_terminal(void* /*whose*/, const std::string& program) {
+bool approves_on_terminal(const std::string& program) {
   using platform::StandardStream;
   if (!platform::is_terminal(StandardStream::In) || !platform::is_terminal(StandardStream::Out)) {
     return false;
@@ -27,9 +27,8 @@ bool approves_on_terminal(void* /*whose*/, const std::string& program) {
 }  // namespace
 
 course::Capabilities user_capabilities(bool trusts_files) {
-  course::Capabilities out =
-      trusts_files ? course::Capabilities::all()
-                   : course::Capabilities::of_user({.approves = approves_on_terminal});
+  course::Capabilities out = trusts_files ? course::Capabilities::all()
+                                          : course::Capabilities::of_user(approves_on_terminal);
   out.build_function = course::function_grader::build_function;
   return out;
 }

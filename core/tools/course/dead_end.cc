@@ -37,11 +37,9 @@ bool is_solved_within_limits(LabProgress& course) {
 bool reaches_goal(LabProgress course, std::span<const script::Command> lines) {
   course.session().interpreter().breakpoint_set() = {};
   std::size_t callbacks = 0;
-  const auto goes_on = [](void* count) {
-    return ++*static_cast<std::size_t*>(count) <= kMaxSolutionCallbacks;
-  };
+  const auto goes_on = [&] { return ++callbacks <= kMaxSolutionCallbacks; };
   return std::ranges::any_of(lines, [&](const script::Command& line) {
-    play_again(course, {line}, goes_on, &callbacks);
+    play_again(course, {line}, goes_on);
     return is_solved_within_limits(course);
   });
 }

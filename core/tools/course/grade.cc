@@ -112,11 +112,6 @@ void grade_limits(const LabProgress& course, const std::optional<Done>& done, Pa
   for (const std::string& one : done->over) out.lost.push_back({one, done->step});
 }
 
-// `whose`: how often it has been asked.
-bool has_budget(void* whose) {
-  return ++*static_cast<std::uint64_t*>(whose) <= kMaxProgressCallbacks;
-}
-
 // One point for each bad run that the student's invariants catch, minus one for each good run that they flag.
 Result<void> grade_trials(LabProgress& course, PartGrade& out) {
   const auto& verdicts = course.verdicts();
@@ -228,7 +223,7 @@ Result<ReplayedTask> replay_task(LabProgress& course,
         out.before_starting_over = std::move(*so_far);
     }
     has_acted = !starts_over(one) && (has_acted || !is_command(one.body, {"answer", "hint"}));
-    alone = play_again(course, {one}, has_budget, &looks) && alone;
+    alone = play_again(course, {one}, [&] { return ++looks <= kMaxProgressCallbacks; }) && alone;
     if (looks > kMaxProgressCallbacks) {
       out.at_end.max_points = conditions.open.size() + part.limits.size();
       out.at_end.lost.push_back(
@@ -429,11 +424,11 @@ std::size_t Grade::max_points() const {
 }
 
 bool play_again(LabProgress& course, const std::vector<script::Command>& commands,
-                script::Interpreter::LookUp look_up, void* whose) {
+                const script::Interpreter::LookUp& look_up) {
   bool alone = true;
   for (const script::Command& command : commands) {
     script::Interpreter& run = course.session().interpreter();
-    run.set_look_up(look_up, whose);
+    run.set_look_up(look_up);
     if (script::arguments_of(command.body, "again") != nullptr) {
       course.again();
     } else if (is_show_me(command)) {
@@ -451,9 +446,9 @@ bool play_again(LabProgress& course, const std::vector<script::Command>& command
       run.execute(command);
       run.set_programs(launcher);
     }
-    if (look_up != nullptr && !look_up(whose)) break;
+    if (look_up && !look_up()) break;
   }
-  course.session().interpreter().set_look_up(nullptr, nullptr);
+  course.session().interpreter().set_look_up({});
   return alone;
 }
 

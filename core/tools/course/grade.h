@@ -70,6 +70,6 @@ std::size_t question_worth(const Part& part, std::size_t question, std::size_t d
 // Replays a part's commands from its start until `look_up` cancels (Interpreter::set_look_up). Returns false if they
 // include `show me`.
 bool play_again(LabProgress& course, const std::vector<script::Command>& commands,
-                script::Interpreter::LookUp look_up = nullptr, void* whose = nullptr);
+                const script::Interpreter::LookUp& look_up = {});
 
 }  // namespace orrery::course

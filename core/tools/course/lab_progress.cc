@@ -182,10 +182,10 @@ void LabProgress::grant_script(const Capabilities& capabilities) {
   stage_.session().grant(capabilities);
 }
 
-void LabProgress::set_look_up(script::Interpreter::LookUp look_up, void* whose) {
-  script_.session().interpreter().set_look_up(look_up, whose);
-  stage_.session().interpreter().set_look_up(look_up, whose);
-  student_.interpreter().set_look_up(look_up, whose);
+void LabProgress::set_look_up(const script::Interpreter::LookUp& look_up) {
+  script_.session().interpreter().set_look_up(look_up);
+  stage_.session().interpreter().set_look_up(look_up);
+  student_.interpreter().set_look_up(look_up);
 }
 
 script::Outcome LabProgress::again() {

@@ -139,7 +139,7 @@ class LabProgress {
   void grant_script(const Capabilities& capabilities);
 
   // Sets the cancellation callback for everything played here (Interpreter::set_look_up).
-  void set_look_up(script::Interpreter::LookUp look_up, void* whose = nullptr);
+  void set_look_up(const script::Interpreter::LookUp& look_up);
 
  private:
   LabProgress(ScriptPlayer script, std::string title, std::vector<Part> parts)

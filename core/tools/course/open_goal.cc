@@ -41,9 +41,7 @@ std::size_t step_met_by_waiting(script::Interpreter run,
   for (const TaskCondition& one : conditions)
     goals.push_back(text("({})", script::to_text(one.expression)));
   std::size_t callbacks = 0;
-  run.set_look_up(
-      [](void* count) { return ++*static_cast<std::size_t*>(count) <= kMaxCallbacksAhead; },
-      &callbacks);
+  run.set_look_up([&] { return ++callbacks <= kMaxCallbacksAhead; });
   run.breakpoint_set() = {};
   const auto wait =
       script::parse_command_text("", text("until {} within 10s", joined(goals, " and ")));

@@ -86,14 +86,11 @@ Result<void> HistoryPage::open(const QString& file) {
 
 void HistoryPage::check_history() {
   linearizability::HistoryVerdict verdict;
-  session_->work(
-      phrase("Checking the history for linearizability."), [&](ProgressCallback progress_callback) {
-        const auto go_on = [](void* whose) {
-          return static_cast<const ProgressCallback*>(whose)->lasts(0, 0);
-        };
-        verdict =
-            linearizability::check_history(history_, {.go_on = go_on, .whose = &progress_callback});
-      });
+  session_->work(phrase("Checking the history for linearizability."),
+                 [&](const ProgressCallback& progress_callback) {
+                   const auto go_on = [&] { return progress_callback.lasts(0, 0); };
+                   verdict = linearizability::check_history(history_, {.go_on = go_on});
+                 });
   show_plan(std::move(verdict));
   verdict_->setText(q(linearizability::to_text(plan_.verdict)));
   if (!plan_.order_violations.empty()) show_next();

@@ -42,12 +42,11 @@ Result<void> Session::open(const QStringList& paths, Stepping stepping) {
 }
 
 course::Capabilities Session::capabilities() {
-  const auto approves = [](void* session, const std::string& program) {
-    const auto& prompt = static_cast<Session*>(session)->program_prompt_;
+  const auto approves = [this](const std::string& program) {
     // Escapes keep line breaks and control characters from disguising the command.
-    return prompt && prompt(q(json_string(program)));
+    return program_prompt_ && program_prompt_(q(json_string(program)));
   };
-  auto out = course::Capabilities::of_user({.approves = approves, .whose = this});
+  auto out = course::Capabilities::of_user(approves);
   out.build_function = course::function_grader::build_function;
   return out;
 }

@@ -28,13 +28,12 @@ std::string forgetful_reply(const server::ProgramState& program, std::uint32_t m
                    sender);
 }
 
-Result<sim::Reply> forgetful_program(void* /*whose*/, const sim::World& world,
-                                     std::uint32_t member) {
+Result<sim::Reply> forgetful_program(const sim::World& world, std::uint32_t member) {
   return sim::Reply{.member = member,
                     .said = forgetful_reply(*world.member(member).program(), member)};
 }
 
-constexpr sim::ExternalNodeInterface kForgetful{.answer = forgetful_program};
+const sim::ExternalNodeInterface kForgetful{.answer = forgetful_program};
 
 script::TestConsole two_leaders() {
   sim::WorldConfig config;

@@ -128,8 +128,7 @@ TEST(WhyJobs, TheAnswerDoesNotDependOnTheSlicesAndIsUntestedUntilTheEnd) {
 
 TEST(WhyJobs, ACanceledAnswerSaysThatItWasNotTested) {
   const ExplainedRun run = ExplainedRun::of_museum("A1-lost-delete");
-  const ProgressCallback cancels{
-      .go_on = [](void*, std::uint64_t, std::uint64_t) { return false; }};
+  const ProgressCallback cancels{.go_on = [](std::uint64_t, std::uint64_t) { return false; }};
 
   const WhyAnswer answer = answer_why(run.timeline(), run.question("violation"), {}, cancels);
 

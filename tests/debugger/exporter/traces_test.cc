@@ -49,8 +49,7 @@ TEST(RunTrace, RecordsTheSendingAndArrivalStepOfEachDeliveredMessage) {
 TEST(RunTrace, StopsWhenTheCallerCancels) {
   const sim::Timeline timeline = written();
   const ProgressCallback progress_callback{
-      .go_on = [](void*, std::uint64_t done, std::uint64_t) { return done <= 7; },
-      .whose = nullptr};
+      .go_on = [](std::uint64_t done, std::uint64_t) { return done <= 7; }};
   EXPECT_EQ(trace_of(timeline, progress_callback).steps.size(), 7U);
 }
 

@@ -259,7 +259,7 @@ TEST(Files, ADataDirectoryTooLargeForMemoryIsRefusedBeforeItIsRead) {
 
   const QByteArray before = qgetenv("TMPDIR");
   qputenv("TMPDIR", "/no/such/folder");
-  ProgressCallback nobody{.go_on = [](void*, std::uint64_t, std::uint64_t) {
+  ProgressCallback nobody{.go_on = [](std::uint64_t, std::uint64_t) {
     ADD_FAILURE() << "it was read";
     return false;
   }};

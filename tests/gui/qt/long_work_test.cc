@@ -27,15 +27,11 @@ struct Waiter {
   std::uint64_t until = UINT64_MAX;  // cancels after this many callbacks
 
   ProgressCallback progress_callback() {
-    return {.go_on =
-                [](void* self, std::uint64_t done, std::uint64_t /*all*/) {
-                  auto& waiter = *static_cast<Waiter*>(self);
-                  const bool goes_on = done > waiter.last;
-                  if (goes_on) waiter.longest = std::max(waiter.longest, done - waiter.last);
-                  waiter.last = done;
-                  return ++waiter.callback_count < waiter.until;
-                },
-            .whose = this};
+    return {[this](std::uint64_t done, std::uint64_t /*all*/) {
+      if (done > last) longest = std::max(longest, done - last);
+      last = done;
+      return ++callback_count < until;
+    }};
   }
 };
 

@@ -30,7 +30,7 @@ orrery_library(console
     shell/shell_command_translation.cc shell/shell_operators.cc shell/shell_text.cc syntax/as_etcdctl.cc
     show/show_storage.cc
     debugger/line_session.cc commands/line_stepping.cc commands/scenario.cc fault_endings.cc step_events.cc
-    branch_place.cc fault_layers.cc fault_table.cc
+    branch_place.cc debugged_run.cc run_stepper.cc script_cursor.cc fault_layers.cc fault_table.cc
     shell/command_input.cc shell/etcd_line.cc shell/grep_pattern.cc shell/password_prompt.cc shell/paste.cc
     shell/pasted_output.cc shell/pipe_filters.cc shell/restore_flags.cc shell/shell.cc shell/shell_expansion.cc
     shell/shell_input.cc shell/shell_pipeline.cc shell/shell_prompt.cc shell/shell_substitution.cc

@@ -32,33 +32,33 @@ Result<void> Interpreter::begin(const PlainCommand& command) {
   if (!submit) return fail(submit.error());
   if (const auto refusal = refusal_by_etcdctl(command, submit->command, world())) {
     say(Piece::Kind::Error, refusal->err);
-    outcome_.exit_status = refusal->exit_status;
+    outcome().exit_status = refusal->exit_status;
     return {};
   }
   const std::string* name = client::new_watch_name(submit->command);
-  last_request_.remember(world(), *submit);
+  last_request().remember(world(), *submit);
   const auto begun = perform(sim::Action(*submit));
   if (!begun) return begun;
   if (name != nullptr && !command.arguments.has("--name")) {
     note(text("the {} is named {}", kind_of(submit->command), *name));
   }
-  return command.arguments.is_on("--background") ? Result<void>() : await(submit->command);
+  return command.arguments.is_on("--background") ? Result<void>() : await_client(submit->command);
 }
 
 // Runs until the point at which a real client command would return.
-Result<void> Interpreter::await(const client::ClientCommand& command) {
+Result<void> Interpreter::await_client(const client::ClientCommand& command) {
   const auto until = [&](const RunGoal& goal, std::int64_t timeout_seconds,
                          const std::string& failed) {
     const auto stop = advance(goal, world().now() + seconds(timeout_seconds).value());
     if (stop && *stop == RunStop::TimeUp && !failed.empty()) {
       note(text("{} within {}s", failed, timeout_seconds));
-      outcome_.exit_status = kStillRunning;
+      outcome().exit_status = kStillRunning;
     }
     return stop ? Result<void>() : fail(stop.error());
   };
   return visit(
       Overloaded{[&](const client::BeginCall&) -> Result<void> {
-                   const auto stop = advance(last_request_.answered(), std::nullopt);
+                   const auto stop = advance(last_request().answered(), std::nullopt);
                    if (!stop) return fail(stop.error());
                    if (*stop == RunStop::Budget) return out_of_budget("no answer");
                    return {};
@@ -71,7 +71,7 @@ Result<void> Interpreter::await(const client::ClientCommand& command) {
                    auto done = until(stop_when::ProgramRests{.name = one.name}, 30,
                                      one.name + " is still running");
                    if (waits_to_run_command(world(), one.name))
-                     outcome_.exit_status = kStillRunning;
+                     outcome().exit_status = kStillRunning;
                    return done;
                  },
                  [&](const client::CancelWatch& one) {

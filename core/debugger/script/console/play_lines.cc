@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "script/console/client_submission.h"
 #include "script/console/expected_output_comparison.h"
+#include "script/console/script_cursor.h"
 #include "script/console/shell/shell_operators.h"
 
 namespace orrery::script {
@@ -27,25 +28,18 @@ std::string last_error_text(const Outcome& outcome) {
   return out;
 }
 
-Result<void> play_block(Interpreter& on, std::string_view name, const ScriptBlock& block,
-                        Outcome& printed) {
-  for (std::size_t at = 0; at < block.commands.size(); ++at) {
-    const Command& command = block.commands[at];
-    const Outcome one = on.execute(command);
-    printed.pieces.insert(printed.pieces.end(), one.pieces.begin(), one.pieces.end());
-    if (one.error) return fail(*one.error);
-    if (!holds_alternative<std::monostate>(one.demand)) {
-      return fail_at(command.place,
-                     "this command needs files, sockets or user input, so it works only in `orrery "
-                     "console` and the debugger",
-                     Errc::Unsupported);
-    }
-    if (one.exit_status != 0 && is_submission(command.body) && !is_examined(block, at)) {
-      return fail_at(command.place, last_error_text(one), Errc::Expectation);
-    }
+Result<void> check_outcome(const Outcome& outcome, const ScriptBlock& block, std::size_t at) {
+  const Command& command = block.commands[at];
+  if (outcome.error) return fail(*outcome.error);
+  if (!holds_alternative<std::monostate>(outcome.demand)) {
+    return fail_at(command.place,
+                   "this command needs files, sockets or user input, so it works only in `orrery "
+                   "console` and the debugger",
+                   Errc::Unsupported);
   }
-  if (compare_output(name, block, output_of(printed))) return {};
-  return compare_except_prose(name, block, printed.pieces);
+  if (outcome.exit_status != 0 && is_submission(command.body) && !is_examined(block, at))
+    return fail_at(command.place, last_error_text(outcome), Errc::Expectation);
+  return {};
 }
 
 }  // namespace
@@ -59,15 +53,26 @@ Result<Script> parse_lines(std::string_view name, std::string_view lines) {
 
 Outcome play_lines(Interpreter& on, const Script& script) {
   Outcome out;
-  for (const ScriptBlock& block : script.blocks) {
-    Outcome printed;
-    const auto played = play_block(on, script.file, block, printed);
-    out.pieces.insert(out.pieces.end(), printed.pieces.begin(), printed.pieces.end());
-    if (played) continue;
+  const auto execute = [&](const ScriptCursor& at) {
+    const Outcome one = on.execute(at.command(script));
+    out.pieces.insert(out.pieces.end(), one.pieces.begin(), one.pieces.end());
+    return check_outcome(one, script.blocks[at.block()], at.index()).map([&] { return one; });
+  };
+  const auto compare = [&](std::size_t block, const Outcome& printed) -> Result<void> {
+    if (compare_output(script.file, script.blocks[block], output_of(printed))) return {};
+    return compare_except_prose(script.file, script.blocks[block], printed.pieces);
+  };
+  if (const auto played = play_script(script, execute, compare); !played)
     out.error = played.error();
-    break;
-  }
   return out;
+}
+
+Result<void> play_commands(Interpreter& on, const Script& script) {
+  return play_script(script, [&](const ScriptCursor& at) -> Result<Outcome> {
+    const Outcome one = on.execute(at.command(script));
+    if (one.error) return fail(*one.error);
+    return Outcome();
+  });
 }
 
 }  // namespace orrery::script

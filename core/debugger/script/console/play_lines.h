@@ -16,5 +16,7 @@ Result<Script> parse_lines(std::string_view name, std::string_view lines);
 // Stops at the first error. A command that needs a file or a user is an error. So is a request that fails, unless an
 // `expect` follows it or its block has expected output, because a test would otherwise overlook the failure.
 Outcome play_lines(Interpreter& on, const Script& script);
+// For a caller that wants only the run. Stops at the first command that fails, and ignores all output.
+Result<void> play_commands(Interpreter& on, const Script& script);
 
 }  // namespace orrery::script

@@ -1,7 +1,7 @@
 #include "script/console/run_goal.h"
 
 #include "base/overloaded.h"
-#include "script/console/interpreter.h"
+#include "script/console/debugged_run.h"
 #include "script/language/expression/evaluate.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
@@ -40,7 +40,7 @@ bool is_at_point(const sim::World& world, const stop_when::AtPoint& goal) {
 
 }  // namespace
 
-bool has_reached(const Interpreter& on, const RunGoal& goal) {
+bool has_reached(const DebuggedRun& on, const RunGoal& goal) {
   if (holds_alternative<stop_when::Settled>(goal)) return invariants::is_settled(on.world());
   if (const auto* call = get_if<stop_when::Answered>(&goal)) {
     return !sim::find_client(on.world(), call->client)->open_calls().contains(call->call);

@@ -1,4 +1,4 @@
-// Defines what Interpreter::advance() can wait for, and decides whether a world has reached it.
+// Defines what RunStepper::advance() can wait for, and decides whether a world has reached it.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace orrery::script {
 
-class Interpreter;
+class DebuggedRun;
 
 namespace stop_when {
 
@@ -49,6 +49,6 @@ using RunGoal =
 enum class RunStop : std::uint8_t { Reached, NothingLeft, TimeUp, Budget, Break };
 
 // Whether the world at the cursor meets the goal.
-bool has_reached(const Interpreter& on, const RunGoal& goal);
+bool has_reached(const DebuggedRun& on, const RunGoal& goal);
 
 }  // namespace orrery::script

@@ -46,9 +46,7 @@ class ExpectationWriter {
       : may_play_(may_play), progress_(progress) {}
 
   Result<std::vector<std::string>> write(std::vector<std::string> lines) {
-    run_.set_look_up(
-        [](void* self) { return static_cast<ExpectationWriter*>(self)->progress_.lasts(0, 0); },
-        this);
+    run_.set_look_up([this] { return progress_.lasts(0, 0); });
     for (std::string& line : lines) {
       const auto carried = carried_output(line);
       if (!carried) {

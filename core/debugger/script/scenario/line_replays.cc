@@ -142,7 +142,7 @@ std::shared_ptr<explain::ScenarioReplays> replays_of(EditableScenario& scenario,
                                                      const script::Interpreter& run,
                                                      const ProgressCallback& progress) {
   // The lines of a lab are its author's, and may give its answer away.
-  if (run.campaigns_alone() || !scenario.follow(run, progress) || !scenario.refusal().empty())
+  if (run.is_lab_run() || !scenario.follow(run, progress) || !scenario.refusal().empty())
     return nullptr;
   return std::make_shared<LineReplays>(scenario, run);
 }

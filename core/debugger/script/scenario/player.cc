@@ -4,9 +4,11 @@
 #include <utility>
 
 #include "base/text.h"
+#include "script/console/member_references.h"
 #include "script/console/password_hashing.h"
 #include "script/console/syntax/parser.h"
 #include "script/scenario/own_snapshots.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scenario {
 namespace {
@@ -22,11 +24,19 @@ std::string first_text(const script::Outcome& outcome, script::Piece::Kind kind)
   return found == outcome.pieces.end() ? "" : found->text.substr(0, found->text.find('\n'));
 }
 
-// "leader is n3", from the line as it was meant and as it ran.
-std::string leader_remark(const std::string& meant, const std::string& ran) {
-  const std::size_t at = meant.find("leader");
-  if (at == std::string::npos || ran.size() < at + 2 || ran[at] != 'n') return {};
-  return ran.compare(0, at, meant, 0, at) == 0 ? "leader is " + ran.substr(at, 2) : "";
+// The member that the word `leader` stands for, if that is the first expression in the command's arguments. Otherwise 0.
+std::uint32_t leader_named_in(const script::CommandBody& body, const sim::World& world) {
+  const auto* plain = get_if<script::PlainCommand>(&body);
+  const auto names_leader = [](const script::Capture& one) {
+    return one.text.find("leader") != std::string::npos;
+  };
+  if (plain == nullptr || std::ranges::none_of(plain->arguments.captures(), names_leader)) return 0;
+  const script::PlainCommand resolved = script::resolved(*plain, world).value_or(*plain);
+  const auto& typed = plain->arguments.captures();
+  const auto first = std::ranges::mismatch(typed, resolved.arguments.captures(), {},
+                                           &script::Capture::text, &script::Capture::text)
+                         .in1;
+  return first != typed.end() && names_leader(*first) ? sim::leader_number(world) : 0;
 }
 
 void note_without_steps(UserLine& line, const script::CommandBody& body,
@@ -47,15 +57,15 @@ void note_without_steps(UserLine& line, const script::CommandBody& body,
     line.error = first_text(outcome, script::Piece::Kind::Error);
 }
 
-void note_with_steps(UserLine& line, const script::CommandBody& body,
-                     const sim::Timeline& timeline) {
+void note_with_steps(UserLine& line, const script::CommandBody& body, const sim::Timeline& timeline,
+                     std::uint32_t named_leader) {
   const auto& commands = timeline.branches()[timeline.branch()].commands;
   if (commands.empty() || commands.back().at != line.begin) return;
   const sim::CommandMark& mark = commands.back();
   const std::string meant = script::to_text(body);
   // The timeline has the password's hash, and so must everything else that is saved.
   if (mark.line != meant && script::may_hold_password(body)) line.text = mark.line;
-  line.remark = leader_remark(meant, mark.line);
+  if (named_leader != 0) line.remark = text("leader is n{}", named_leader);
   const auto* plain = get_if<script::PlainCommand>(&body);
   line.is_recorded = (mark.line == meant || mark.line == line.text) && line.error.empty() &&
                      plain != nullptr && !plain->arguments.has("PERIOD");
@@ -93,7 +103,7 @@ bool follows_cursor(const script::FiredFault& fault) {
 std::string complete_due_faults(script::Interpreter& run) {
   const sim::Timeline& timeline = run.timeline();
   // A lab's record must replay as it was made.
-  if (timeline.at_tip() || run.campaigns_alone() || script::has_old_endings(run.world())) return {};
+  if (timeline.at_tip() || run.is_lab_run() || script::has_old_endings(run.world())) return {};
   std::size_t end = timeline.position();
   std::string due;
   for (const script::FiredFault& one : run.conditions().fired(timeline, SIZE_MAX)) {
@@ -110,6 +120,7 @@ std::string complete_due_faults(script::Interpreter& run) {
 script::Outcome play_line(script::Interpreter& run, UserLine& line, const script::Command& command,
                           std::string recorded) {
   const std::uint64_t violations = run.monitor().user_violations();
+  const std::uint32_t named_leader = leader_named_in(command.body, run.world());
   line.begin = run.timeline().position();
   script::Outcome outcome = run.execute(command, std::move(recorded));
   line.end = run.timeline().position();
@@ -124,7 +135,7 @@ script::Outcome play_line(script::Interpreter& run, UserLine& line, const script
   } else if (line.end == line.begin) {
     note_without_steps(line, command.body, run, outcome);
   } else {
-    note_with_steps(line, command.body, run.timeline());
+    note_with_steps(line, command.body, run.timeline(), named_leader);
   }
   return outcome;
 }
@@ -177,23 +188,14 @@ LinePlayer::LinePlayer(const sim::WorldConfig& config, Use use) : run_(timeline_
 
 void LinePlayer::attach(const ProgressCallback& progress) {
   // They are set for each line, because a copy of the player has another address.
-  run_.set_observer({.before =
-                         [](void* witness, const sim::World& world, const sim::Action& action) {
-                           static_cast<result::RunWitness*>(witness)->before_step(world, action);
-                         },
-                     .after =
-                         [](void* witness, const sim::World& world, const sim::Action& action) {
-                           static_cast<result::RunWitness*>(witness)->after_step(world, action);
-                         },
-                     .whose = &witness_});
-  run_.set_look_up(
-      [](void* player) {
-        auto& self = *static_cast<LinePlayer*>(player);
-        self.is_stopped_ =
-            self.position() > self.last_position_ || !self.progress_.lasts(self.position(), 0);
-        return !self.is_stopped_;
-      },
-      this);
+  run_.set_observer({.before = [this](const auto& world,
+                                      const auto& action) { witness_.before_step(world, action); },
+                     .after = [this](const auto& world,
+                                     const auto& action) { witness_.after_step(world, action); }});
+  run_.set_look_up([this] {
+    is_stopped_ = position() > last_position_ || !progress_.lasts(position(), 0);
+    return !is_stopped_;
+  });
   progress_ = progress;
   is_stopped_ = false;
 }

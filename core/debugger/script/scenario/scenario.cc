@@ -59,7 +59,7 @@ std::optional<UserLine> line_to_record(const script::Interpreter& run,
   // The timeline has the lines inside a `repeat`, with hashes in place of their passwords.
   if (!line || shows_password(*line, run.world().config())) return std::nullopt;
   // A lab's asides are its author's, and may tell its answer.
-  if (line->is_aside() && run.campaigns_alone()) return std::nullopt;
+  if (line->is_aside() && run.is_lab_run()) return std::nullopt;
   const std::optional<Error>& error = played.outcome.error;
   if (line->end == line->begin) {
     const bool stays =
@@ -181,7 +181,7 @@ void EditableScenario::record(const script::Interpreter& run, const PlayedComman
 }
 
 void EditableScenario::record_comment(const script::Interpreter& run, const std::string& comment) {
-  if (run.campaigns_alone()) return;
+  if (run.is_lab_run()) return;
   const std::size_t end = length_of_branch(run.timeline());
   UserLines& lines = enter_branch(run).lines;
   lines.push_back({.text = std::string(trimmed(comment)),

@@ -121,7 +121,7 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
   };
   if (auto done = catch_up(scenario, run); !done) return done;
   const bool changes = !arguments.captures().empty();
-  if (changes && run.campaigns_alone()) {
+  if (changes && run.is_lab_run()) {
     return fail(Errc::InvalidState,
                 "the lines of a lab cannot be edited; `again` restarts its part");
   }

@@ -162,7 +162,7 @@ std::vector<script::RecordedProbe> EditableScenario::saved_lines(const script::I
   const bool is_told = std::ranges::none_of(enter_branch(run).lines, says_more) &&
                        !has_own_spelling_ && all.size() == 1;
   // A lab's run has lines of its author, which may tell its answer.
-  if (is_told || run.campaigns_alone() || !refusal_.empty()) return {};
+  if (is_told || run.is_lab_run() || !refusal_.empty()) return {};
   follow_all(run, {});
   std::vector<script::RecordedProbe> out;
   for (sim::BranchId no = 0; refusal_.empty() && no < all.size(); ++no) {

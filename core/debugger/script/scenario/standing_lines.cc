@@ -73,7 +73,7 @@ UserLines missing_lines(const script::Interpreter& run, std::size_t position, Us
                         std::vector<std::string>& later) {
   UserLines out;
   add_missing_faults(run, position, lines, later, out);
-  if (!run.campaigns_alone()) add_missing_invariants(run, position, lines, out);
+  if (!run.is_lab_run()) add_missing_invariants(run, position, lines, out);
   for (UserLine& line : out) {
     const auto meant = command_of(line);
     const auto written = std::ranges::find_if(later, [&](const std::string& one) {
@@ -97,7 +97,7 @@ bool insert_aside(UserLine aside, UserLines& lines) {
 void add_mark_lines(const script::Interpreter& run, UserLines& lines) {
   const std::string& branch = run.timeline().branches()[run.timeline().branch()].name;
   for (const script::TimelineMark& mark : run.marks().all()) {
-    if (mark.branch != branch || run.campaigns_alone()) continue;
+    if (mark.branch != branch || run.is_lab_run()) continue;
     const auto is_its_line = [&](const UserLine& line) {
       return line.kind == UserLine::Kind::Mark && name_in(line) == mark.name;
     };

@@ -67,17 +67,9 @@ class StepSpeller {
     const script::PlainCommand plain =
         script::without_duration(get<script::PlainCommand>(command->body));
     script::Interpreter run(sim::Timeline::continuing(world_));
-    struct Limit {
-      const script::Interpreter& run;
-      std::size_t steps;
-      const ProgressCallback& progress;
-    } limit{run, recorded.end - at_, progress};
-    run.set_look_up(
-        [](void* whose) {
-          const auto& self = *static_cast<const Limit*>(whose);
-          return self.run.timeline().position() <= self.steps && self.progress.lasts(0, 0);
-        },
-        &limit);
+    run.set_look_up([&, steps = recorded.end - at_] {
+      return run.timeline().position() <= steps && progress.lasts(0, 0);
+    });
     const bool has_failed =
         with_own_snapshot(run, run.execute({.place = {}, .body = plain})).error.has_value();
     if (has_failed || run.timeline().position() != limit.steps) return false;

@@ -101,8 +101,7 @@ script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live
   timeline.keep_few_checkpoints();
   script::Interpreter ahead(std::move(timeline));
   ahead.conditions() = live.conditions();
-  ahead.set_look_up([](void* own) { return !static_cast<net::LiveServer*>(own)->is_stopping(); },
-                    &server);
+  ahead.set_look_up([&] { return !server.is_stopping(); });
   script::Outcome outcome;
   try {
     outcome = script::play_lines(ahead, *script);

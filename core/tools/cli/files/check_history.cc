@@ -27,10 +27,6 @@ using linearizability::Order;
 
 using Clock = std::chrono::steady_clock;
 
-bool is_before(void* deadline) {
-  return Clock::now() < *static_cast<const Clock::time_point*>(deadline);
-}
-
 std::string describe_key_verdict(const KeyVerdict& one) {
   return one.key.empty() ? std::string() : text("key {}: ", quoted(one.key));
 }
@@ -128,7 +124,7 @@ Order check_and_print(const std::string& file, const linearizability::History& h
   }
   Clock::time_point deadline = deadline_of(options);
   const HistoryVerdict verdict = linearizability::check_history(
-      history, {.bytes = memory_of(options), .go_on = is_before, .whose = &deadline});
+      history, {.bytes = memory_of(options), .go_on = [&] { return Clock::now() < deadline; }});
   if (!history.doubt.empty() && verdict.doubt.empty()) err(text("{}: {}\n", file, history.doubt));
   out(options.json ? json_of(file, verdict)
                    : text("{}: {}", file, describe_verdict(verdict, options)));
@@ -136,11 +132,9 @@ Order check_and_print(const std::string& file, const linearizability::History& h
 }
 
 robustness::LinearizationLimits report_limits(const CheckHistoryOptions& options,
-                                              Clock::time_point& deadline) {
-  const auto go_on = [](void* whose, std::uint64_t, std::uint64_t) { return is_before(whose); };
-  return {.bytes = memory_of(options),
-          .steps = UINT64_MAX,
-          .progress = {.go_on = go_on, .whose = &deadline}};
+                                              const Clock::time_point& deadline) {
+  const auto go_on = [&deadline](std::uint64_t, std::uint64_t) { return Clock::now() < deadline; };
+  return {.bytes = memory_of(options), .steps = UINT64_MAX, .progress = {go_on}};
 }
 
 // etcd's model spans all keys, so the JSON form has a single entry, with an empty key.

@@ -158,13 +158,10 @@ class Fuzz {
     return summary;
   }
 
-  static void on_progress(void* fuzz, std::uint64_t steps) {
-    static_cast<Fuzz*>(fuzz)->show(steps);
-  }
-
   void alone() {
     for (; at_ < seeds_.size() && goes_on(); ++at_) {
-      take(seeds_[at_], search_one_seed(command_, seeds_[at_], &Fuzz::on_progress, this));
+      take(seeds_[at_],
+           search_one_seed(command_, seeds_[at_], [this](std::uint64_t steps) { show(steps); }));
     }
   }
 

@@ -26,8 +26,9 @@
 namespace orrery::cli {
 namespace {
 
-constexpr ProgressCallback kUntilInterrupted{
-    .go_on = [](void*, std::uint64_t, std::uint64_t) { return !platform::Interrupt::came(); }};
+ProgressCallback until_interrupted() {
+  return {[](std::uint64_t, std::uint64_t) { return !platform::Interrupt::came(); }};
+}
 
 Result<void> refuse_seed_options(const FuzzCommand& command) {
   constexpr std::array kOfCluster{"--bug",     "--without", "--preset",  "--as",
@@ -103,16 +104,14 @@ struct SearchWatcher {
     return !platform::Interrupt::came();
   }
   ProgressCallback callback() {
-    return {.go_on = [](void* self, std::uint64_t,
-                        std::uint64_t) { return static_cast<SearchWatcher*>(self)->goes_on(); },
-            .whose = this};
+    return {[this](std::uint64_t, std::uint64_t) { return goes_on(); }};
   }
 };
 
 // Empty for a find, whose job the main process runs again, as it does that of a worker which has failed.
 std::string summary_of_job(const outcomes::FaultSearch& search, std::size_t job) {
   outcomes::FindList finds;
-  const outcomes::SearchTally tally = search.run_job(job, finds, kUntilInterrupted);
+  const outcomes::SearchTally tally = search.run_job(job, finds, until_interrupted());
   if (!finds.empty() || platform::Interrupt::came()) return {};
   return text("{} {} {} {}", tally.trials, tally.runs, tally.steps, tally.stuck);
 }
@@ -160,7 +159,7 @@ Result<std::vector<FoundScript>> saved_scripts(const FuzzCommand& command,
     const std::string letter =
         scripts.empty() ? "" : text("-{}", static_cast<char>('a' + scripts.size()));
     FoundScript& one = scripts.emplace_back();
-    one.text = outcomes::script_of(find, run.search(), kUntilInterrupted);
+    one.text = outcomes::script_of(find, run.search(), until_interrupted());
     if (command.save.empty()) continue;
     one.file = stem + letter + ".crank";
     const auto written = platform::make_folder(command.save).and_then([&] {

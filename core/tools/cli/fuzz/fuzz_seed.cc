@@ -47,10 +47,7 @@ class Shortening {
   }
 
   ProgressCallback progress_callback() {
-    return {
-        .go_on = [](void* self, std::uint64_t done,
-                    std::uint64_t all) { return static_cast<Shortening*>(self)->lasts(done, all); },
-        .whose = this};
+    return {[this](std::uint64_t done, std::uint64_t all) { return lasts(done, all); }};
   }
 
  private:
@@ -172,33 +169,27 @@ std::string report_violation(const FuzzCommand& command, const fuzz::FuzzFind& f
 }
 
 // Passes a search's progress on, and ends the search on Ctrl+C.
-struct SeedWatcher {
-  SeedProgress progress;
-  void* whose;
-  std::uint64_t reported = 0;
-
-  static bool goes_on(void* watcher, std::uint64_t steps, std::uint64_t /*budget*/) {
+ProgressCallback watch_seed(const SeedProgress& progress) {
+  return {[&progress, reported = std::uint64_t{0}](std::uint64_t steps,
+                                                   std::uint64_t /*budget*/) mutable {
     constexpr std::uint64_t kStepsBetweenReports = 1'000;
-    auto& self = *static_cast<SeedWatcher*>(watcher);
-    if (self.progress != nullptr && steps >= self.reported + kStepsBetweenReports) {
-      self.reported = steps;
-      self.progress(self.whose, steps);
+    if (progress && steps >= reported + kStepsBetweenReports) {
+      reported = steps;
+      progress(steps);
     }
     return !platform::Interrupt::came();
-  }
-};
+  }};
+}
 
 }  // namespace
 
-SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgress progress,
-                     void* whose) {
+SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, const SeedProgress& progress) {
   SeedReport out;
   const Clock::time_point began = Clock::now();
-  SeedWatcher watcher{progress, whose};
   fuzz::InvariantTally tally;
   fuzz::FuzzOptions options = command.options;
   options.invariants.tally = &tally;
-  const auto result = fuzz::search_seed(options, seed, {&SeedWatcher::goes_on, &watcher});
+  const auto result = fuzz::search_seed(options, seed, watch_seed(progress));
   out.tally = tally;
   if (!result) {
     out.error = result.error().detail;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,11 +23,11 @@ struct SeedReport {
 };
 
 // Progress callback.
-using SeedProgress = void (*)(void* whose, std::uint64_t steps);
+using SeedProgress = std::function<void(std::uint64_t steps)>;
 
 // requires: the command's options are valid
 SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed,
-                     SeedProgress progress = nullptr, void* whose = nullptr);
+                     const SeedProgress& progress = {});
 
 // Runs a seed with a warning again, then shrinks and saves that run. Returns the warning and the command that opens it.
 Result<std::string> save_warning(const FuzzCommand& command, std::uint64_t seed);

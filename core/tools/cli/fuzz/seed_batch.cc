@@ -9,16 +9,16 @@
 
 namespace orrery::cli {
 
-SeedOutcome search_one_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgress progress,
-                            void* whose) {
-  if (command.all && !command.coverage) return {fuzz_seed(command, seed, progress, whose)};
+SeedOutcome search_one_seed(const FuzzCommand& command, std::uint64_t seed,
+                            const SeedProgress& progress) {
+  if (command.all && !command.coverage) return {fuzz_seed(command, seed, progress)};
   // Coverage counts the search alone, and not the steps that shrinking tries.
   FuzzCommand search = command;
   search.save.clear();
   search.shrink = false;
   debugger::LineCounts counts;
   if (command.coverage) search.options.invariants.line_counts = &counts;
-  SeedOutcome outcome{fuzz_seed(search, seed, progress, whose)};
+  SeedOutcome outcome{fuzz_seed(search, seed, progress)};
   if (command.coverage) outcome.coverage = coverage_of(counts);
   if (command.all) outcome.report = finish_find(command, seed, outcome.report);
   return outcome;

@@ -21,7 +21,7 @@ struct SeedOutcome {
 // Searches one seed. With --all it also saves and shrinks a find. Otherwise that is left to finish_find(), because a
 // worker cannot know whether its find is the campaign's first.
 SeedOutcome search_one_seed(const FuzzCommand& command, std::uint64_t seed,
-                            SeedProgress progress = nullptr, void* whose = nullptr);
+                            const SeedProgress& progress = {});
 
 // Saves and shrinks the find of `searched` if the command asks for that, by running the seed again.
 SeedReport finish_find(const FuzzCommand& command, std::uint64_t seed, const SeedReport& searched);

@@ -62,15 +62,14 @@ struct LongClicks {
   narration::StepPress press = narration::StepPress();
   std::size_t done = 0;
 
-  static bool go_on(void* whose) {
-    LongClicks& clicks = *static_cast<LongClicks*>(whose);
-    const sim::World& world = clicks.run.world();
-    if (!clicks.press.next(world) || world.steps() - clicks.began >= clicks.max_steps) {
-      clicks.press = narration::StepPress();
-      clicks.began = world.steps();
-      ++clicks.done;
+  bool go_on() {
+    const sim::World& world = run.world();
+    if (!press.next(world) || world.steps() - began >= max_steps) {
+      press = narration::StepPress();
+      began = world.steps();
+      ++done;
     }
-    return clicks.done < kClicks;
+    return done < kClicks;
   }
 };
 
@@ -94,7 +93,7 @@ std::vector<std::string> followed_by_clicks(std::vector<std::string> lines, LabP
   // lab's own timers, so a tenth of that is enough for them.
   const std::uint64_t max_steps = course.variation() == Variation() ? 20'000 : 2'000;
   LongClicks clicks{.run = course.session().interpreter(), .max_steps = max_steps};
-  play_again(course, {command_of_line(until_solved)}, LongClicks::go_on, &clicks);
+  play_again(course, {command_of_line(until_solved)}, [&] { return clicks.go_on(); });
   const auto holds = [&](const TaskCondition& one) { return course.holds(one.expression); };
   if (std::ranges::all_of(course.conditions(), holds)) lines.push_back(until_solved);
   return lines;

@@ -56,9 +56,9 @@ Verdict shortest(const GradedPoint& point, const fuzz::FuzzFind& find) {
 }
 
 // Members that keep rejecting each other would never let time advance, so limit the steps.
-bool goes_on(void* player) {
+bool goes_on(const script::Interpreter& player) {
   constexpr std::size_t kMaxSteps = 20'000;  // the longest scenario uses two thirds
-  return static_cast<script::Interpreter*>(player)->timeline().position() < kMaxSteps;
+  return player.timeline().position() < kMaxSteps;
 }
 
 // A wrong function can cause far more events after the setup than the scenario expects.
@@ -73,7 +73,7 @@ Verdict play(const GradedPoint& point) {
   const auto script = script::read_script(kStory, point.story);
   check(script.has_value(), "a story can be read");
   script::Interpreter player;
-  player.set_look_up(goes_on, &player);
+  player.set_look_up([&] { return goes_on(player); });
   std::string stopped_by;
   std::vector<std::size_t> begins{0};
   for (const script::Command* command : commands_of(*script)) {

@@ -5,6 +5,7 @@
 
 #include "course/failure_replay.h"
 #include "explain/program_failure.h"
+#include "script/console/play_lines.h"
 #include "script/console/runs/run_file.h"
 #include "search/fuzz/scenario_generator.h"
 #include "session/file_session.h"
@@ -38,20 +39,18 @@ std::optional<sim::Timeline> repeated_run(const LostRule& lost,
   return out;
 }
 
-bool is_within_limit(void* player) {
+bool is_within_limit(const script::Interpreter& player) {
   constexpr std::size_t kMaxSteps = 20'000;
-  return static_cast<script::Interpreter*>(player)->timeline().position() < kMaxSteps;
+  return player.timeline().position() < kMaxSteps;
 }
 
 sim::Timeline played_story(std::string_view story, const sim::SharedFunction& function) {
   sim::WorldConfig config;
   config.function = function;
   script::Interpreter player{sim::Timeline(config)};
-  player.set_look_up(is_within_limit, &player);
+  player.set_look_up([&] { return is_within_limit(player); });
   const script::Script script = script::read_script("story", story).value_or(script::Script());
-  for (const script::Command* command : commands_of(script)) {
-    if (player.execute(*command, script::to_text(command->body)).error) break;
-  }
+  (void)script::play_commands(player, script);  // a wrong function makes a line fail
   return player.timeline();
 }
 

@@ -7,12 +7,11 @@ namespace orrery::course::raft_grader {
 Result<function_grader::CodeGrade> grade_program(const Stage& stage, const std::string& program) {
   using node_runner::NodeProcessPool;
   NodeProcessPool pool;
-  const auto answer = [](void* whose, const sim::World& world, std::uint32_t member) {
-    return static_cast<NodeProcessPool*>(whose)->programs().ask(world, member);
+  const auto answer = [&](const sim::World& world, std::uint32_t member) {
+    return pool.programs().ask(world, member);
   };
-  const auto restart = [](void* whose) { *static_cast<NodeProcessPool*>(whose) = {}; };
   return grade_program(stage, program,
-                       {.programs = {.answer = answer, .whose = &pool}, .restart = restart});
+                       {.programs = {.answer = answer}, .restart_programs = [&] { pool = {}; }});
 }
 
 }  // namespace orrery::course::raft_grader

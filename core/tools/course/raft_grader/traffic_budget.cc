@@ -5,10 +5,9 @@
 namespace orrery::course::raft_grader {
 
 sim::ExternalNodeInterface TrafficBudget::programs() {
-  const auto answer = [](void* budget, const sim::World& world, std::uint32_t member) {
-    return static_cast<TrafficBudget*>(budget)->answer(world, member);
-  };
-  return {.answer = answer, .whose = this};
+  return {.answer = [this](const sim::World& world, std::uint32_t member) {
+    return answer(world, member);
+  }};
 }
 
 std::string TrafficBudget::excess(const sim::World& world, std::uint32_t member,

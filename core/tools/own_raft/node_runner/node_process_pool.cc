@@ -141,15 +141,14 @@ struct NodeProcessPool::Players {
 NodeProcessPool::NodeProcessPool() : players_(std::make_shared<Players>()) {}
 
 sim::ExternalNodeInterface NodeProcessPool::programs() const {
-  const auto answer = [](void* players, const sim::World& world, std::uint32_t member) {
-    return static_cast<Players*>(players)->answer(world, member);
+  Players* players = players_.get();
+  const auto answer = [players](const sim::World& world, std::uint32_t member) {
+    return players->answer(world, member);
   };
-  const auto trace = [](void* players, const sim::World& world, std::uint32_t member,
-                        std::size_t from) {
-    return static_cast<Players*>(players)->trace(world, member, from);
+  const auto trace = [players](const sim::World& world, std::uint32_t member, std::size_t from) {
+    return players->trace(world, member, from);
   };
-  const auto restart = [](void* players) { *static_cast<Players*>(players) = {}; };
-  return {.answer = answer, .whose = players_.get(), .trace = trace, .restart = restart};
+  return {.answer = answer, .trace = trace, .restart = [players] { *players = {}; }};
 }
 
 Result<void> NodeProcessPool::prepare(const std::string& program) const {

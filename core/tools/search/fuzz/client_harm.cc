@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "script/console/interpreter.h"
+#include "script/console/play_lines.h"
 #include "script/console/release_options.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/script.h"
@@ -22,21 +23,9 @@ bool plays_lines(script::Interpreter& console, const std::string& lines, std::ui
   const auto script = script::read_script("", lines);
   if (!script) return false;
   // After a violation, members may answer each other forever.
-  struct StepBudget {
-    const script::Interpreter& console;
-    std::uint64_t max_steps;
-  } budget{console, max_steps};
-  console.set_look_up(
-      [](void* whose) {
-        const auto* own = static_cast<const StepBudget*>(whose);
-        return own->console.world().steps() < own->max_steps;
-      },
-      &budget);
-  const auto plays = [&](const script::Command& one) { return !console.execute(one).error; };
-  const bool has_played = std::ranges::all_of(script->blocks, [&](const auto& block) {
-    return std::ranges::all_of(block.commands, plays);
-  });
-  console.set_look_up(nullptr, nullptr);
+  console.set_look_up([&] { return console.world().steps() < max_steps; });
+  const bool has_played = script::play_commands(console, *script).has_value();
+  console.set_look_up({});
   return has_played;
 }
 

@@ -55,7 +55,8 @@ bool is_fault_free(const sim::World& world) {
     if (clock.pace() != sim::kRightPace) return false;
   }
   return world.config().program.empty() && world.network().cuts().empty() && world.held().empty() &&
-         sim::lasting_faults(world).empty() && !has_paused_watch(world) && has_quorum(world) &&
+         sim::lasting_faults(world).empty() && !has_paused_watch(world) &&
+         has_running_majority(world) &&
          std::ranges::none_of(sim::all_running(world), has_pending_membership_change);
 }
 
@@ -67,7 +68,7 @@ bool is_next(const sim::World& world, const sim::Action& action) {
 }
 
 // A member that has missed a membership change may need the vote of one that is gone. etcd has the same limit.
-bool has_quorum(const sim::World& world) {
+bool has_running_majority(const sim::World& world) {
   bool has_voter = false;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::VolatileState* memory = sim::find_running(world, no);

@@ -105,7 +105,7 @@ class CheckedRun {
 // Reports whether the default schedule would take this action next.
 bool is_next(const sim::World& world, const sim::Action& action);
 
-// Reports whether a majority of the voters is up, in the configuration of every running voter.
-bool has_quorum(const sim::World& world);
+// Reports whether a majority of the voters is up, in the configuration of every running voter. It may be partitioned.
+bool has_running_majority(const sim::World& world);
 
 }  // namespace orrery::fuzz

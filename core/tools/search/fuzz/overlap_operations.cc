@@ -18,7 +18,7 @@ bool ScenarioGenerator::has_overlap() const {
 }
 
 void ScenarioGenerator::overlap_writes() {
-  if (!has_quorum(world())) restart_all();
+  if (!has_running_majority(world())) restart_all();
   if (!wait({WaitKind::Elected}, seconds(3)) && leader() == 0) return;
   if (has(FuzzArea::Watches)) hold_catch_up();
   if (!has_only(FuzzArea::Watches)) hold_read();

@@ -18,10 +18,9 @@ struct SeedCounter {
   std::uint64_t seeds;
   bool is_canceled = false;
 
-  static bool goes_on(void* whose, std::uint64_t /*steps*/, std::uint64_t /*budget*/) {
-    auto& self = *static_cast<SeedCounter*>(whose);
-    self.is_canceled = self.is_canceled || !self.caller.lasts(self.tried, self.seeds);
-    return !self.is_canceled;
+  bool goes_on() {
+    is_canceled = is_canceled || !caller.lasts(tried, seeds);
+    return !is_canceled;
   }
 };
 
@@ -35,7 +34,8 @@ Result<FoundCounterexample> search_without_rule(std::string_view rule, std::uint
   options.without = rule;
   for (SeedCounter counter{progress_callback, 0, seeds}; counter.tried < seeds; ++counter.tried) {
     const std::uint64_t seed = first_seed + counter.tried;
-    const auto result = search_seed(options, seed, {&SeedCounter::goes_on, &counter});
+    const auto result = search_seed(
+        options, seed, {[&](std::uint64_t, std::uint64_t) { return counter.goes_on(); }});
     if (!result) return fail(result.error());
     if (counter.is_canceled) return fail(Errc::Budget, "the search was canceled");
     if (!result->find) continue;

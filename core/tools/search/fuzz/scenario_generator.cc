@@ -334,7 +334,7 @@ void ScenarioGenerator::choose_moves() {
 void ScenarioGenerator::play_move() {
   if (is_over() || move_weights_.empty() || scenario_.lines.size() >= kMaxLines) return;
   // Most moves are wasted on a cluster that cannot serve.
-  if (!has_quorum(world()) && chance(80)) restart_all();
+  if (!has_running_majority(world()) && chance(80)) restart_all();
   if (leader() == 0 && !has(FuzzArea::Elections) && chance(60))
     wait({WaitKind::Elected}, seconds(3));
   (this->*moves()[pick_weighted(move_weights_)].play)();
@@ -373,7 +373,8 @@ void ScenarioGenerator::lose_minority() {
     command(crash_command(leader() != 0 ? leader() : any_member()));
   }
   repair_all();
-  if (has_quorum(world()) && !wait({WaitKind::Elected}, seconds(3))) run_.check_progress();
+  if (has_running_majority(world()) && !wait({WaitKind::Elected}, seconds(3)))
+    run_.check_progress();
 }
 
 void ScenarioGenerator::end() {
@@ -391,7 +392,7 @@ void ScenarioGenerator::end() {
     idle(millis(250));
     return;
   }
-  wait({WaitKind::Settled}, has_quorum(world()) ? kSettleLimit : millis(100));
+  wait({WaitKind::Settled}, has_running_majority(world()) ? kSettleLimit : millis(100));
   expose_damage();
   if (!is_over()) ScenarioPlayer::finish(run_);
 }

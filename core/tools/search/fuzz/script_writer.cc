@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "script/console/interpreter.h"
+#include "script/console/play_lines.h"
 #include "script/console/release_options.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/script.h"
@@ -75,24 +76,13 @@ std::string roles_text(const sim::World& world) {
 std::optional<sim::World> world_after(const std::string& script_text, const FuzzFind& find) {
   const auto script = script::read_script("", script_text);
   if (!script) return std::nullopt;
-  struct Guarded {
-    script::Interpreter console;
-    std::uint64_t max_steps;
-  } guarded{{}, 2 * find.steps + 20'000};
-  guarded.console.set_programs(find.invariants.programs);
+  script::Interpreter console;
+  const std::uint64_t max_steps = 2 * find.steps + 20'000;
+  console.set_programs(find.invariants.programs);
   // The last line runs on after the violation, when members may answer each other forever.
-  guarded.console.set_look_up(
-      [](void* whose) {
-        const auto& [console, max_steps] = *static_cast<const Guarded*>(whose);
-        return console.world().steps() < max_steps;
-      },
-      &guarded);
-  for (const script::ScriptBlock& block : script->blocks) {
-    for (const script::Command& command : block.commands) {
-      if (guarded.console.execute(command).error) return std::nullopt;
-    }
-  }
-  return guarded.console.world();
+  console.set_look_up([&] { return console.world().steps() < max_steps; });
+  if (!script::play_commands(console, *script)) return std::nullopt;
+  return console.world();
 }
 
 std::string lines_text(const std::vector<ScenarioLine>& lines) {

@@ -87,7 +87,7 @@ Result<void> add_find(scenario::EditableScenario& scenario, script::Interpreter&
 
 Result<void> print_finds(scenario::EditableScenario& scenario, script::Interpreter& run,
                          const script::Arguments& arguments, script::Outcome& outcome) {
-  if (run.campaigns_alone()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
+  if (run.is_lab_run()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
   const auto found = query_in(arguments, without_asides(scenario.lines()).size())
                          .and_then([&](const OutcomeQuery& query) {
                            return find_outcome(scenario, query, run.progress_callback());

@@ -89,8 +89,7 @@ TEST(Find, CanSearchForAnInvariantViolation) {
 TEST(Searches, StopWhenTheCallerCancels) {
   TestConsole console = elected();
   int left = 0;
-  const auto goes_on = [](void* of) { return --*static_cast<int*>(of) > 0; };
-  console.interpreter.set_look_up(goes_on, &left);
+  console.interpreter.set_look_up([&] { return --left > 0; });
   for (const char* line : {"find n1.term == 99", "futures n1.term == 99"}) {
     left = 5;
     EXPECT_TRUE(says(console.error(line), "stopped")) << line;
@@ -105,7 +104,7 @@ TEST(Searches, ACommandThatReplaysTheWholeRunStopsWhenTheCallerCancels) {
     TestConsole console = elected();
     console.run("watch k1 --name w1\nquietly repeat 100 put k% v\ncrash n1");
     int left = 3;
-    console.interpreter.set_look_up([](void* of) { return --*static_cast<int*>(of) > 0; }, &left);
+    console.interpreter.set_look_up([&] { return --left > 0; });
     EXPECT_TRUE(says(console.error(line), "stopped")) << line;
   }
 }

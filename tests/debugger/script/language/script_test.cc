@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "script/console/script_cursor.h"
 #include "script/console/syntax/txn_text.h"
 
 namespace orrery::script {
@@ -107,32 +108,31 @@ TEST(Script, TheOutputDividerMayHaveTrailingWhitespaceOrTypographicDashes) {
 
 TEST(Script, PlayingAScriptComparesEachBlocksOutputWithTheExpectedOutput) {
   const Script script = read("put a 1\nput b 2\n----\nOK\nOK\n\nstep\n");
-  const auto good = [](const Command&) -> Result<std::string> { return std::string("OK\n"); };
-  const auto bad = [](const Command& command) -> Result<std::string> {
-    return std::string(command.place.line == 2 ? "KO\n" : "OK\n");
+  const auto play = [&](const char* second) {
+    const auto execute = [&](const ScriptCursor& at) -> Result<Outcome> {
+      Outcome out;
+      out.add(Piece::Kind::Output, at.command(script).place.line == 2 ? second : "OK\n");
+      return out;
+    };
+    return play_script(script, execute, [&](std::size_t block, const Outcome& printed) {
+      return compare_output(script.file, script.blocks[block], output_of(printed));
+    });
   };
 
-  EXPECT_TRUE(play_script(script, PlayMode::Compare, good));
-  const auto played = play_script(script, PlayMode::Compare, bad);
+  EXPECT_TRUE(play("OK\n"));
+  const auto played = play("KO\n");
 
   ASSERT_FALSE(played);
   EXPECT_EQ(played.error().detail, "story.crank:5:1: expected \"OK\", found \"KO\"");
   EXPECT_EQ(exit_status(played.error()), 1);
 }
 
-TEST(Script, RewriteModeReplacesTheExpectedOutputWithTheActualOutput) {
-  const auto perform = [](const Command&) -> Result<std::string> {
-    return std::string("one\n\ntwo\n");
-  };
+TEST(Script, ExpectedOutputWithABlankLineIsWrittenBetweenDoubleDividers) {
+  Script script = read("step\n----\nold\n");
 
-  const auto played = play_script(read("step\n----\nold\n"), PlayMode::Rewrite, perform);
+  script.blocks.front().expected = line_texts("one\n\ntwo\n");
 
-  ASSERT_TRUE(played);
-  EXPECT_EQ(to_text(*played), "step\n----\n----\none\n\ntwo\n----\n----\n");
-  // Also where nothing was expected.
-  const auto first = play_script(read("step\n"), PlayMode::Rewrite, perform);
-  ASSERT_TRUE(first);
-  EXPECT_EQ(to_text(*first), to_text(*played));
+  EXPECT_EQ(to_text(script), "step\n----\n----\none\n\ntwo\n----\n----\n");
 }
 
 std::string utf16(std::string_view text, bool is_big) {

@@ -28,14 +28,14 @@ using testing::HasSubstr;
 
 // n1 sends the numbers 1 to 3 to n2 when it starts.
 sim::ExternalNodeInterface counting_program() {
-  const auto answer = [](void*, const sim::World& world, std::uint32_t member) {
+  const auto answer = [](const sim::World& world, std::uint32_t member) {
     const bool sends = member == 1 && world.member(1).program()->answers.empty();
     return Result<sim::Reply>(
         {.member = member,
          .said =
              sends ? R"([{"send":1,"to":"n2"},{"send":2,"to":"n2"},{"send":3,"to":"n2"}])" : "[]"});
   };
-  return {.answer = answer, .whose = nullptr};
+  return {.answer = answer};
 }
 
 std::vector<char> numbers_received(const sim::World& world) {

@@ -18,15 +18,14 @@ struct Echo {
   std::size_t padding = 0;
 
   sim::ExternalNodeInterface programs() {
-    const auto answer = [](void* self, const sim::World&, std::uint32_t member) {
-      const Echo& echo = *static_cast<Echo*>(self);
+    const auto answer = [this](const sim::World&, std::uint32_t member) {
       std::vector<std::string> effects(
-          static_cast<std::size_t>(echo.copies),
-          text(R"({{"send":{{"type":"ping","data":"{}"}},"to":"n{}"}})",
-               std::string(echo.padding, 'x'), 3 - member));
+          static_cast<std::size_t>(copies),
+          text(R"({{"send":{{"type":"ping","data":"{}"}},"to":"n{}"}})", std::string(padding, 'x'),
+               3 - member));
       return Result<sim::Reply>({.member = member, .said = "[" + joined(effects, ",") + "]"});
     };
-    return {.answer = answer, .whose = this};
+    return {.answer = answer};
   }
 };
 

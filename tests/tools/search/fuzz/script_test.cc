@@ -86,8 +86,7 @@ TEST(Shrink, TheResultDependsOnlyOnTheFailingScenarioAndTheStepBudget) {
 
 TEST(Shrink, EndsWhenTheCallerCancels) {
   const FuzzFind find = first_find(with_bug("auth_ops_skip_ci_save"), 20).value();
-  const ProgressCallback cancels{
-      .go_on = [](void*, std::uint64_t, std::uint64_t) { return false; }};
+  const ProgressCallback cancels{.go_on = [](std::uint64_t, std::uint64_t) { return false; }};
   EXPECT_EQ(text_of(shrink(find, kEnoughSteps, cancels).scenario), text_of(find.scenario));
 }
 

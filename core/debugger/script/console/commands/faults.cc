@@ -232,7 +232,7 @@ Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
 // Only the candidate's last tick is worth narrating.
 Result<void> campaign_now(Interpreter& on, const Arguments& arguments) {
   Arguments own = arguments;
-  if (on.campaigns_alone()) own.set("--alone", "true");
+  if (on.is_lab_run()) own.set("--alone", "true");
   const auto actions = campaign(on.world(), own);
   if (!actions || actions->all.empty()) return on.perform_aloud(actions);
   const sim::Action tick =

@@ -70,7 +70,7 @@ Result<Actions> restored_disks(const sim::World& world, const RestoreSnapshot& r
 }  // namespace
 
 Outcome Interpreter::restore(const RestoreSnapshot& request, BytesView file) {
-  outcome_ = {};
+  outcome() = {};
   begin_line(request.line);
   const auto done = perform_aloud(restored_disks(world(), request, file));
   if (done) note("the restored members are down until `restart` starts them");

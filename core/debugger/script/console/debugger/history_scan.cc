@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/interpreter.h"
+#include "script/console/run_stepper.h"
 #include "sim/replay.h"
 
 namespace orrery::script {
@@ -29,7 +29,7 @@ struct TriggerHit {
   std::size_t trigger = 0;  // an index into the triggers that were scanned
 };
 
-TriggerSample sample_at_cursor(const Interpreter& on, const Trigger& trigger) {
+TriggerSample sample_at_cursor(const DebuggedRun& on, const Trigger& trigger) {
   const RunSoFar run = on.monitor().run_so_far(on.timeline());
   if (trigger.kind != Trigger::Kind::Violation) {
     return sample(trigger, on.world(), on.monitor().violated(on.timeline(), trigger.expression),
@@ -43,7 +43,7 @@ TriggerSample sample_at_cursor(const Interpreter& on, const Trigger& trigger) {
       on.tracer(), run);
 }
 
-void report_stop(Interpreter& on, std::vector<std::uint64_t> numbers) {
+void report_stop(RunStepper& on, std::vector<std::uint64_t> numbers) {
   for (const Breakpoint& one : on.breakpoints()) {
     if (std::ranges::find(numbers, one.number) == numbers.end()) continue;
     on.note(text("breakpoint {} at step {}: {}", one.number, on.timeline().position(),
@@ -53,7 +53,7 @@ void report_stop(Interpreter& on, std::vector<std::uint64_t> numbers) {
 }
 
 // Replays the recorded steps from one position to a later one, and returns the hits in order.
-std::vector<TriggerHit> scan_steps(Interpreter& on, const std::vector<Trigger>& triggers,
+std::vector<TriggerHit> scan_steps(RunStepper& on, const std::vector<Trigger>& triggers,
                                    std::size_t from, std::size_t to) {
   std::vector<TriggerHit> out;
   if (triggers.empty()) return out;
@@ -86,7 +86,7 @@ std::vector<TriggerHit> scan_steps(Interpreter& on, const std::vector<Trigger>& 
 }
 
 // Counts the hits until a breakpoint stops, and moves the cursor there. Returns whether one did.
-Result<bool> stop_at_first(Interpreter& on, const std::vector<TriggerHit>& hits) {
+Result<bool> stop_at_first(RunStepper& on, const std::vector<TriggerHit>& hits) {
   std::vector<std::uint64_t> stopping;
   std::size_t position = 0;
   for (const TriggerHit& hit : hits) {
@@ -104,7 +104,7 @@ Result<bool> stop_at_first(Interpreter& on, const std::vector<TriggerHit>& hits)
 
 }  // namespace
 
-void add_breakpoint(Interpreter& on, Trigger trigger, std::uint64_t stops_from) {
+void add_breakpoint(RunStepper& on, Trigger trigger, std::uint64_t stops_from) {
   TriggerSample now = sample_at_cursor(on, trigger);
   const std::string what = to_text(trigger);
   const std::uint64_t number =
@@ -112,7 +112,7 @@ void add_breakpoint(Interpreter& on, Trigger trigger, std::uint64_t stops_from) 
   on.note(text("breakpoint {}: {}", number, what));
 }
 
-void check_breakpoints(Interpreter& on) {
+void check_breakpoints(RunStepper& on) {
   BreakpointSet& set = on.breakpoint_set();
   if (!set.has_stopped()) set.on_cursor_moved();
   std::vector<std::uint64_t> stopping;
@@ -125,7 +125,7 @@ void check_breakpoints(Interpreter& on) {
   if (!stopping.empty()) report_stop(on, std::move(stopping));
 }
 
-void resample_breakpoints(Interpreter& on) {
+void resample_breakpoints(DebuggedRun& on) {
   BreakpointSet& set = on.breakpoint_set();
   set.on_cursor_moved();
   for (std::size_t i = 0; i < set.all().size(); ++i) {
@@ -133,7 +133,7 @@ void resample_breakpoints(Interpreter& on) {
   }
 }
 
-std::vector<std::uint64_t> breakpoints_at(Interpreter& on, std::size_t position) {
+std::vector<std::uint64_t> breakpoints_at(RunStepper& on, std::size_t position) {
   std::vector<std::uint64_t> out;
   if (position == 0 || position > on.timeline().branches()[on.timeline().branch()].length())
     return out;
@@ -144,7 +144,7 @@ std::vector<std::uint64_t> breakpoints_at(Interpreter& on, std::size_t position)
   return out;
 }
 
-Result<void> continue_recorded(Interpreter& on, std::size_t end) {
+Result<void> continue_recorded(RunStepper& on, std::size_t end) {
   const std::vector<Trigger> triggers = triggers_of(on.breakpoints());
   for (std::size_t from = on.timeline().position(); from < end;) {
     if (!on.progress_callback().lasts(from, end)) return on.stopped();
@@ -158,7 +158,7 @@ Result<void> continue_recorded(Interpreter& on, std::size_t end) {
 }
 
 // The step at the cursor is left out, or the command could never get past the hit that it stopped at.
-Result<void> continue_backward(Interpreter& on) {
+Result<void> continue_backward(RunStepper& on) {
   const std::vector<Trigger> triggers = triggers_of(on.breakpoints());
   for (std::size_t to = std::max<std::size_t>(on.timeline().position(), 1) - 1; to > 0;) {
     if (!on.progress_callback().lasts(0, 0)) return on.stopped();
@@ -172,7 +172,7 @@ Result<void> continue_backward(Interpreter& on) {
   return on.go_to(0);
 }
 
-Result<std::size_t> last_firing(Interpreter& on, const Trigger& trigger, std::size_t until) {
+Result<std::size_t> last_firing(RunStepper& on, const Trigger& trigger, std::size_t until) {
   for (std::size_t to = until; to > 0; to = stretch_before(to)) {
     if (!on.progress_callback().lasts(0, 0)) return on.stopped();
     const std::vector<TriggerHit> hits = scan_steps(on, {trigger}, stretch_before(to), to);

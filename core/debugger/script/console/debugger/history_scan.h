@@ -12,22 +12,23 @@
 
 namespace orrery::script {
 
-class Interpreter;
+class DebuggedRun;
+class RunStepper;
 
 // Hits before the `stops_from`th are counted but do not stop.
-void add_breakpoint(Interpreter& on, Trigger trigger, std::uint64_t stops_from);
+void add_breakpoint(RunStepper& on, Trigger trigger, std::uint64_t stops_from);
 // Called after each new step.
-void check_breakpoints(Interpreter& on);
+void check_breakpoints(RunStepper& on);
 // Called after the cursor has moved without a new step. No hit is counted.
-void resample_breakpoints(Interpreter& on);
+void resample_breakpoints(DebuggedRun& on);
 
 // The numbers of the breakpoints that the recorded step leading to `position` triggers. No hit is counted.
-std::vector<std::uint64_t> breakpoints_at(Interpreter& on, std::size_t position);
+std::vector<std::uint64_t> breakpoints_at(RunStepper& on, std::size_t position);
 // Moves the cursor forward over recorded steps, to the next breakpoint or to `end`.
-Result<void> continue_recorded(Interpreter& on, std::size_t end);
+Result<void> continue_recorded(RunStepper& on, std::size_t end);
 // Moves the cursor back to the previous breakpoint, or to the start.
-Result<void> continue_backward(Interpreter& on);
+Result<void> continue_backward(RunStepper& on);
 // The last position up to `until` at which the trigger fired, or 0.
-Result<std::size_t> last_firing(Interpreter& on, const Trigger& trigger, std::size_t until);
+Result<std::size_t> last_firing(RunStepper& on, const Trigger& trigger, std::size_t until);
 
 }  // namespace orrery::script

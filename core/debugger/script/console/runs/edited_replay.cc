@@ -223,14 +223,9 @@ struct ReportingPrograms {
   }
 
   sim::ExternalNodeInterface as_interface() {
-    const auto ask = [](void* self, const sim::World& world, std::uint32_t member) {
-      return static_cast<ReportingPrograms*>(self)->answer(world, member);
-    };
-    const auto restart = [](void* self) {
-      const sim::ExternalNodeInterface& inner = static_cast<ReportingPrograms*>(self)->programs;
-      if (inner.restart != nullptr) inner.restart(inner.whose);
-    };
-    return {.answer = ask, .whose = this, .restart = restart};
+    return {.answer = [this](const sim::World& world,
+                             std::uint32_t member) { return answer(world, member); },
+            .restart = programs.restart};
   }
 };
 

@@ -198,7 +198,7 @@ Result<std::vector<std::string>> ProgramTracer::replay(const sim::World& world,
   if (programs_.trace == nullptr) {
     return fail(Errc::Unsupported, "the program cannot be started here");
   }
-  auto replies = programs_.trace(programs_.whose, world, member, head.count);
+  auto replies = programs_.trace(world, member, head.count);
   was_refused_ = was_refused_ || !replies;
   return replies;
 }

@@ -59,29 +59,4 @@ Result<void> compare_output(std::string_view file, const ScriptBlock& block,
 tl::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& block,
                                       std::size_t index, const std::string* found);
 
-enum class PlayMode : std::uint8_t { Compare, Rewrite };
-
-// Runs every command, and compares or records each block's output. perform(command) returns the output as a
-// Result<std::string> of complete lines. Returns the script as played.
-template <class Perform, class Compare = decltype(&compare_output)>
-Result<Script> play_script(Script script, PlayMode mode, Perform&& perform,
-                           Compare compare = compare_output) {
-  for (ScriptBlock& block : script.blocks) {
-    std::string output;
-    for (const Command& command : block.commands) {
-      auto printed = perform(command);
-      if (!printed) return fail(printed.error());
-      output += *printed;
-    }
-    if (mode == PlayMode::Compare) {
-      const auto same = compare(script.file, block, output);
-      if (!same) return fail(same.error());
-      continue;
-    }
-    block.expected = line_texts(output);
-    block.has_expectation = block.has_expectation || !block.expected.empty();
-  }
-  return script;
-}
-
 }  // namespace orrery::script

@@ -12,12 +12,15 @@ set(folders
   tools/own_raft/raft_script tools/real_etcd/diagnose tools/real_etcd/robustness debugger/exporter
   tools/search/outcomes tools/search/fuzz
   tools/api
-  tools/platform tools/serve tools/serve/etcd
-  tools/own_raft/node_runner tools/real_etcd/importer tools/real_etcd/anonymize tools/course/bug_catalog
-  tools/real_etcd/mirror tools/real_etcd/confirm
-  debugger/session
-  tools/course tools/course/function_grader tools/course/raft_grader tools/course/gradebook tools/course/authoring
+  tools/platform debugger/session tools/course/bug_catalog tools/course
+  tools/serve tools/serve/etcd
+  tools/own_raft/node_runner tools/real_etcd/importer tools/real_etcd/anonymize tools/real_etcd/mirror tools/real_etcd/confirm
+  tools/course/function_grader tools/course/raft_grader tools/course/gradebook tools/course/authoring
   tools/cli)
+if(NOT ORRERY_ADD_ONS)
+  # The program `orrery` goes with them, since most of its subcommands are theirs.
+  list(FILTER folders EXCLUDE REGEX "^tools/(serve|own_raft|real_etcd|course/(.*grader|gradebook|authoring)|cli)")
+endif()
 if(ORRERY_PAGE)
   # The web app has no operating system below it, so it takes only the folders up to the fuzzer.
   list(FIND folders tools/api first_native)

@@ -19,7 +19,7 @@ add_library(orrery_gui STATIC
   qt/lab_guide/guide.cc qt/lab_guide/lab_panel.cc qt/lab_guide/lab_text.cc qt/lab_guide/parts_bar.cc
   qt/lab_guide/answer_reveal.cc qt/lab_guide/question.cc qt/lab_guide/task_card.cc
   qt/lab_guide/condition_list.cc qt/lab_guide/hint_list.cc
-  qt/reports/history_page.cc qt/reports/divergence_page.cc qt/reports/report_page.cc
+  qt/reports/history_page.cc qt/reports/findings_page.cc
   qt/start_page/bug_gallery.cc qt/start_page/cards.cc qt/start_page/figure_pane.cc qt/start_page/lab_grid.cc
   qt/start_page/opening_replay.cc qt/start_page/rewind_slider.cc qt/start_page/start_figure.cc qt/start_page/start_page.cc
   qt/start_page/book_page.cc qt/start_page/figure_board.cc qt/start_page/story_page.cc
@@ -44,7 +44,7 @@ qt6_wrap_cpp(meta_objects
   qt/code_editor/code_card.h qt/code_editor/code_editor.h qt/controls/button.h qt/dock/dock_area.h qt/dock/panel_stack.h
   qt/lab_guide/answer_reveal.h qt/lab_guide/guide.h qt/lab_guide/question.h qt/open_dialog.h qt/pages/result_page.h
   qt/pages/violation_banner.h qt/panels/prompt_line.h qt/panels/inspector_panel.h qt/panels/picture_panel.h
-  qt/reports/divergence_page.h qt/reports/history_page.h qt/reports/report_page.h qt/session/player.h qt/session/session.h
+  qt/reports/history_page.h qt/session/player.h qt/session/session.h
   qt/session/world_server.h qt/shell/headline.h qt/shell/search_box.h qt/shell/shell.h qt/shell/timeline_bar.h
   qt/shell/tool_bar.h qt/start_page/bug_gallery.h qt/start_page/figure_pane.h qt/start_page/lab_grid.h
   qt/start_page/start_figure.h qt/start_page/start_page.h qt/start_page/story_page.h qt/start_page/book_page.h)
@@ -63,9 +63,16 @@ target_include_directories(orrery_gui PUBLIC ${PROJECT_SOURCE_DIR}
 target_compile_definitions(orrery_gui
   PUBLIC QT_NO_CAST_FROM_ASCII QT_NO_FOREACH QT_NO_KEYWORDS QT_USE_QSTRINGBUILDER)
 target_link_libraries(orrery_gui PUBLIC Qt6::Widgets orrery_session orrery_scene orrery_course orrery_fuzz orrery_exporter
-  orrery_net_server orrery_function_grader
   PRIVATE orrery_warnings)
+
+if(ORRERY_ADD_ONS)
+  qt6_wrap_cpp(real_etcd_objects qt/real_etcd/divergence_page.h qt/real_etcd/report_page.h)
+  orrery_add_on(real_etcd_pages EXTENDS gui
+    SOURCES qt/real_etcd/divergence_page.cc qt/real_etcd/report_page.cc qt/real_etcd/pages_add_on.cc ${real_etcd_objects}
+    USES gui real_etcd_scene)
+endif()
 
 add_executable(orrery-gui qt/main.cc)
 target_link_libraries(orrery-gui PRIVATE orrery_gui orrery_warnings)
+orrery_link_add_ons(orrery-gui)
 orrery_hot_first(orrery-gui)

@@ -2,6 +2,11 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
+if(NOT ORRERY_ADD_ONS)
+  add_subdirectory(gui)
+  return()
+endif()
+
 # The member and the simulator, which is all that the preset "core" builds.
 set(folders
   base

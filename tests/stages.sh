@@ -30,6 +30,7 @@ row sanitized ci - "the tests of parsers and memory management, under AddressSan
 row threads full - "the tests of the code that starts threads, under ThreadSanitizer" test_threads
 row clang nightly - "the tests, Qt's too, in a clang build with the same sanitizers" test_clang
 row alone nightly - "each changed source file compiles alone, without merged units or precompiled headers" lint --alone --hours 25
+row window nightly - "without the add-ons and gRPC, the window builds, plays lab 1 and passes its tests" test_window_alone
 row projects full - "each stage of labs/projects fails while it is empty, passes with its solution, and notices planted mistakes" \
   "$root/tests/projects/solve.py"
 row tutorial full - "docs/contributing/change-orrery.md works word for word in a fresh clone" "$root/tests/projects/follow_tutorial.py"

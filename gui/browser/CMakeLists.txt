@@ -10,13 +10,17 @@ orrery_library(page_lab SOURCES
   ${lab}/faulty_line.cc ${lab}/lab_completion.cc ${lab}/task_starts.cc ${lab}/lab_editions.cc ${lab}/lab_parts.cc ${lab}/scoring/answer_form.cc
   ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${session}/student_variant.cc ${lab}/tracks.cc ${lab}/open_goal.cc
   ${lab}/faq.cc ${catalog}
-  ${lab}/../real_etcd/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc
+  ${session}/add_ons.cc ${session}/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc
   ${lab}/scoring/goal_facts.cc ${session}/source_text.cc ${lab}/dead_end.cc ${lab}/fair_play.cc ${lab}/lab_heading.cc
   ${lab}/withheld_points.cc
   USES outcomes console fuzz)
 
 # The grader of the Raft labs. core/page_coprocess.cc gives it processes.
 file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../own_raft/node_runner/*.cc)
+# The add-ons' registrations go into the module's own unit, which a class links with a student's function.
+set(add_ons ${grader})
+list(FILTER add_ons INCLUDE REGEX "_add_on\\.cc$")
+list(REMOVE_ITEM grader ${add_ons})
 orrery_library(page_grader SOURCES ${grader} ${lab}/failure_replay.cc core/page_coprocess.cc USES console fuzz narration)
 
 # Debian's libc++abi for WebAssembly has no exceptions; LLVM's own sources have them.
@@ -39,14 +43,14 @@ add_executable(orrery-page core/browser_text_measurer.cc core/bugs_json.cc core/
   core/document_json.cc core/layout_json.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
   core/page_session.cc core/platform_stubs.cc core/program_json.cc core/figure_json.cc core/source_json.cc
   core/scenario_json.cc
-  core/why_json.cc)
+  core/why_json.cc ${add_ons})
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)
 orrery_unity(orrery-page)
 target_include_directories(orrery-page PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery-page PRIVATE orrery_session orrery_scene orrery_page_lab orrery_page_grader
   orrery_narration orrery_exceptions orrery_warnings)
 # A step runs little of these, so they trade speed for a smaller download.
-foreach(seldom_run console diagnose page_grader page_lab question)
+foreach(seldom_run console page_grader page_lab question)
   target_compile_options(orrery_${seldom_run} PRIVATE $<$<CONFIG:Release>:-Oz>)
 endforeach()
 # labs/page runs wasm-opt itself, and -O0 keeps clang from running it too. With --no-wasm-opt, clang 19 does not link.

@@ -8,7 +8,6 @@
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
-#include "gui/qt/reports/report_page.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/qt/start_page/bug_gallery.h"
@@ -277,12 +276,8 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
     part(history().panel(), u"history"_s);
     return out;
   }
-  if (view_ == WindowView::Diverged) {
-    part(diverged().logs(), u"parted"_s);
-    return out;
-  }
-  if (view_ == WindowView::Report) {
-    part(report().panel(), u"report"_s);
+  if (view_ == WindowView::Findings) {
+    part(findings_.picture, findings_.picture_name);
     return out;
   }
   part(tools_, u"tools"_s);

@@ -23,12 +23,10 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/panels/console_panel.h"
-#include "gui/qt/reports/report_page.h"
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/opening_replay.h"
 #include "gui/qt/start_page/start_figure.h"
 #include "gui/qt/start_page/story_page.h"
-#include "gui/scene/timeline/imported_members.h"
 #include "gui/session/explainer.h"
 #include "gui/session/figure/story.h"
 #include "platform/user_directories.h"
@@ -206,20 +204,14 @@ void MainWindow::report_findings() {
     if (session_->timeline().at_tip()) session_->execute(q(session_->explainer().open_failure()));
     return;
   }
-  if (session_->opened_report()) {
-    report().show_report(session_->opened_report(), course::holds_disks(session_->timeline()));
-    show_view(WindowView::Report);
-    return notices_->show_notice({.message = phrase("A report of etcd's robustness tests is open."),
-                                  .act = phrase("Show the report"),
-                                  .on_act = [this] { show_view(WindowView::Report); }});
-  }
-  const auto found = scene::opened_in(session_->timeline());
-  if (found && !found->logs.members.empty()) {
-    diverged().show_account(*found);
-    show_view(WindowView::Diverged);
-    return notices_->show_notice({.message = session_->findings(),
-                                  .act = phrase("Show the divergence"),
-                                  .on_act = [this] { show_view(WindowView::Diverged); }});
+  if (auto page = make_findings_page({session_, &theme_, this, [this] { show_shell(); }})) {
+    delete findings_.widget;
+    findings_ = *std::move(page);
+    pages_->addWidget(findings_.widget);
+    show_view(WindowView::Findings);
+    return notices_->show_notice({.message = findings_.notice,
+                                  .act = findings_.button,
+                                  .on_act = [this] { show_view(WindowView::Findings); }});
   }
   const bool is_one = session_->world().member_count() == 1;
   notices_->show_notice({.message = session_->findings(),

@@ -13,7 +13,6 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
-#include "gui/qt/reports/report_page.h"
 #include "gui/qt/start_page/book_page.h"
 #include "gui/qt/start_page/story_page.h"
 
@@ -177,7 +176,7 @@ bool MainWindow::on_enter() {
   const QWidget* focus = QApplication::focusWidget();
   if (qobject_cast<const QAbstractButton*>(focus) != nullptr) return false;
   if (view_ == WindowView::History) return history().show_next(), true;
-  if (view_ == WindowView::Report) return report().show_next(), true;
+  if (view_ == WindowView::Findings && findings_.on_enter) return findings_.on_enter(), true;
   if (!shows_shell() || focus != shell().next_steps()->view()) return false;
   const QString command = shell().next_steps()->chosen_command();
   if (command.isEmpty()) {

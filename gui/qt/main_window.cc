@@ -12,7 +12,6 @@
 #include "gui/qt/pages/program_prompt.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
-#include "gui/qt/reports/report_page.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/start_page/book_page.h"
 #include "gui/qt/start_page/bug_gallery.h"
@@ -292,30 +291,13 @@ HistoryPage& MainWindow::history() {
   return *history_;
 }
 
-DivergencePage& MainWindow::diverged() {
-  if (diverged_ != nullptr) return *diverged_;
-  diverged_ = new DivergencePage(session_, &theme_, this);
-  pages_->addWidget(diverged_);
-  connect(diverged_, &DivergencePage::cluster_requested, this, &MainWindow::show_shell);
-  return *diverged_;
-}
-
-ReportPage& MainWindow::report() {
-  if (report_ != nullptr) return *report_;
-  report_ = new ReportPage(session_, &theme_, this);
-  pages_->addWidget(report_);
-  connect(report_, &ReportPage::cluster_requested, this, &MainWindow::show_shell);
-  return *report_;
-}
-
 QWidget* MainWindow::page_in_view() {
   if (view_ == WindowView::Start) return &start();
   if (view_ == WindowView::Symptoms) return &gallery();
   if (view_ == WindowView::BugStory) return &story();
   if (view_ == WindowView::Book) return &book();
   if (view_ == WindowView::History) return &history();
-  if (view_ == WindowView::Diverged) return &diverged();
-  if (view_ == WindowView::Report) return &report();
+  if (view_ == WindowView::Findings) return findings_.widget;
   return workspace_;
 }
 
@@ -327,8 +309,7 @@ QWidget* MainWindow::main_part() {
     case WindowView::BugStory: return story().steps().front();
     case WindowView::Book: return &book();
     case WindowView::History: return history().panel();
-    case WindowView::Diverged: return diverged().logs();
-    case WindowView::Report: return report().panel();
+    case WindowView::Findings: return findings_.picture;
     case WindowView::Overview:
     case WindowView::Debugger:
     case WindowView::Requests:

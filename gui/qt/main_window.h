@@ -17,7 +17,7 @@
 #include "gui/qt/lab_guide/guide.h"
 #include "gui/qt/pages/result_page.h"
 #include "gui/qt/pages/ui_tour.h"
-#include "gui/qt/reports/divergence_page.h"
+#include "gui/qt/reports/findings_page.h"
 #include "gui/qt/reports/history_page.h"
 #include "gui/qt/session/autosave.h"
 #include "gui/qt/session/player.h"
@@ -41,8 +41,7 @@ enum class WindowView : std::uint8_t {
   Source,
   Requests,
   History,
-  Diverged,  // imported members whose data differs
-  Report,    // a report of etcd's robustness tests
+  Findings,  // an add-on's page about the files that it has opened
   BugStory,
   Book
 };
@@ -57,7 +56,6 @@ WindowView view_of(const LayoutSpec& layout);
 QSize first_window_size(QSize screen_size);
 
 class BugGallery;
-class ReportPage;
 class StoryPage;
 class BookPage;
 
@@ -96,8 +94,6 @@ class MainWindow : public QMainWindow {
   // `place` is a file of docs/book, and may end in an anchor. An empty one is where the reader left off.
   void open_book(const QString& place);
   HistoryPage& history();
-  DivergencePage& diverged();
-  ReportPage& report();
   Guide& guide();
   // Names the current run, and lists the open ones.
   Button& runs() { return *runs_; }
@@ -280,8 +276,7 @@ class MainWindow : public QMainWindow {
   scene::FormMemory form_memory_;
   ResultPage* result_ = nullptr;
   HistoryPage* history_ = nullptr;
-  DivergencePage* diverged_ = nullptr;
-  ReportPage* report_ = nullptr;
+  FindingsPage findings_;
   QElapsedTimer busy_since_;
   QVariantMap saved_layouts_;
   bool starts_with_large_view_ = false;

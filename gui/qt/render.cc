@@ -60,9 +60,8 @@ void settle_events() {
 // Diverged members and reports open on their own pages, and a program's failure in Source.
 WindowView view_to_render(const RenderOrder& order, const MainWindow& window) {
   if (order.view) return *order.view;
-  const bool has_own_page = window.view() == WindowView::Diverged ||
-                            window.view() == WindowView::Report ||
-                            window.view() == WindowView::Source;
+  const bool has_own_page =
+      window.view() == WindowView::Findings || window.view() == WindowView::Source;
   if (has_own_page && !order.at) return window.view();
   return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Overview;
 }

@@ -30,9 +30,9 @@ orrery_library(scene SOURCES
   source/stack_view.cc source/goroutines_view.cc source/member_map.cc source/place_list_view.cc
   member_detail/after_crash.cc member_detail/flow_labels.cc member_detail/member_contents.cc member_detail/revision_origins.cc
   member_detail/disk_view.cc member_detail/pages_view.cc member_detail/storage_view.cc
-  timeline/history_picture.cc timeline/history_layout.cc timeline/key_events_line.cc timeline/imported_members.cc
-  timeline/key_events.cc timeline/divergence_picture.cc timeline/message_sequence.cc
-  views/message_sequence_view.cc timeline/report_picture.cc
+  timeline/history_picture.cc timeline/history_layout.cc timeline/key_events_line.cc
+  timeline/key_events.cc timeline/message_sequence.cc
+  views/message_sequence_view.cc
   diagram/bands.cc diagram/diagram.cc diagram/raft_bands.cc diagram/service_bands.cc diagram/storage_bands.cc
   queries/program_lights.cc
   program/program_code_view.cc program/program_event_view.cc program/program_state_views.cc
@@ -46,5 +46,11 @@ orrery_library(scene SOURCES
   diagram/band_places.cc
   source/last_student_call.cc
   debugger/compaction_bar.cc debugger/compaction_progress.cc views/previews.cc
-  USES sim invariants narration explain diagnose robustness console outcomes)
+  USES sim invariants narration explain console outcomes)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
+
+if(ORRERY_ADD_ONS AND NOT ORRERY_PAGE)
+  orrery_library(real_etcd_scene
+    SOURCES real_etcd/divergence_picture.cc real_etcd/imported_members.cc real_etcd/report_picture.cc
+    USES scene diagnose robustness)
+endif()

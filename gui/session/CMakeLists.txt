@@ -13,6 +13,9 @@ add_library(orrery_session STATIC
   figure/code_pane.cc figure/figure_layout.cc figure/listing_request.cc figure/listing_values.cc)
 orrery_unity(orrery_session)
 orrery_precompiled(orrery_session)
-target_link_libraries(orrery_session
-  PUBLIC orrery_scene $<IF:$<BOOL:${ORRERY_PAGE}>,orrery_page_lab,orrery_course>
-  PRIVATE $<IF:$<BOOL:${ORRERY_PAGE}>,orrery_page_grader,orrery_raft_grader> orrery_fuzz orrery_warnings)
+set(course orrery_course)
+if(ORRERY_PAGE)
+  set(course orrery_page_lab)
+endif()
+target_link_libraries(orrery_session PUBLIC orrery_scene ${course}
+  PRIVATE orrery_fuzz orrery_warnings)

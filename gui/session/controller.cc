@@ -6,7 +6,6 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "course/raft_grader/grade.h"
 #include "gui/scene/queries/creating_step.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/last_change.h"
@@ -17,6 +16,7 @@
 #include "script/console/shell/shell.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
+#include "session/add_ons.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {
@@ -179,8 +179,7 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
                           (script::arguments_of(command.body, "why") != nullptr ||
                            script::arguments_of(command.body, "without") != nullptr);
   if (may_reveal) session().interpreter().leave_lab();
-  script::Outcome outcome =
-      session().execute(command, line, course::raft_grader::check_requirement);
+  script::Outcome outcome = session().execute(command, line, course::add_ons().check_requirement);
   if (may_reveal) session().interpreter().enter_lab();
   session().set_view_to_save({});
   session().interpreter().set_before_adopt({});

@@ -14,6 +14,7 @@
 // timeline_strip.cc.
 #pragma once
 
+#include <any>
 #include <array>
 #include <functional>
 #include <memory>
@@ -202,10 +203,8 @@ class Controller : public scene::RunFacts {
   const std::string& error_message() const { return error_message_; }
   // One sentence on what was found in the data directories or the fuzzer's run that is open; otherwise empty.
   const std::string& findings() const { return document().findings; }
-  // The report of etcd's robustness tests that the run was opened from, or null.
-  const std::shared_ptr<const robustness::CheckedReport>& opened_report() const {
-    return session().opened_report();
-  }
+  // What the add-on that opened the run has left for its views.
+  const std::any& opened_details() const { return session().opened_details(); }
   bool has_unsaved() const { return current_run().is_edited; }
   // Incremented whenever another run becomes current, so that caches can be dropped.
   std::uint64_t runs() const { return run_changes_; }

@@ -14,10 +14,10 @@
 #include "gui/session/explainer.h"
 #include "gui/session/scenario_panels.h"
 #include "platform/files.h"
-#include "real_etcd/importer/find_data_dirs.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/syntax/parser.h"
 #include "script/scenario/script_lines.h"
+#include "session/add_ons.h"
 
 namespace orrery::gui {
 
@@ -283,7 +283,7 @@ Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
   const bool is_folder = platform::folder_exists(path);
   const bool is_script = is_file && path.ends_with(".crank");
   const bool is_lab = is_folder && platform::file_exists(path + "/scenario.crank");
-  if (!is_script && !is_lab && importer::holds_members(path)) return open_members({path});
+  if (!is_script && !is_lab && course::file_type_of(path) != nullptr) return open_members({path});
   if (!is_file && !is_folder && path.find('/') != std::string::npos && !course::find_script(path)) {
     return fail(Errc::NotFound, path + ": there is no such file or folder");
   }

@@ -148,6 +148,7 @@ TEST(SourceRules, SimulationCodeHasNoMutableStaticOrGlobalVariable) {
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core") || outside_the_world(file) || is_recorder_slot(file))
       continue;
+    if (file.path == "core/debugger/session/add_ons.cc") continue;  // constant once main() begins
     for (std::size_t i = 0; i < file.code.size(); ++i) {
       const std::string& line = file.code[i];
       if (has_word(line, "const") || has_word(line, "constexpr")) continue;
@@ -223,6 +224,29 @@ TEST(SourceRules, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
       ASSERT_TRUE(target) << place(file, i) << ": no folder of core: " << match[1];
       EXPECT_LE(*target, *own) << place(file, i) << ": " << order[*own] << " may not include "
                                << match[1];
+    }
+  }
+}
+
+bool is_of_add_on(std::string_view path) {
+  static const std::regex add_on(
+      "(core/tools/(serve|own_raft|real_etcd|course/(\\w+_grader|gradebook|authoring))|gui/\\w+/"
+      "real_etcd)/.*");
+  return std::regex_match(path.begin(), path.end(), add_on);
+}
+
+// The programs that have everything are exempt: the command line and the web app.
+TEST(SourceRules, TheDebuggerIncludesNoAddOn) {
+  static const std::regex include(R"inc(^#include "(\w+/[\w./]+)")inc");
+  for (const File& file : files()) {
+    if (!file.is_code() || !(file.in("core") || file.in("gui")) || is_of_add_on(file.path))
+      continue;
+    if (file.in("core/tools/cli") || file.in("gui/browser")) continue;
+    for (std::size_t i = 0; i < file.lines.size(); ++i) {
+      std::smatch match;
+      if (!std::regex_search(file.lines[i], match, include)) continue;
+      EXPECT_FALSE(is_of_add_on(resolve_include(match[1])))
+          << place(file, i) << ": let the add-on register this in core/debugger/session/add_ons.h";
     }
   }
 }

@@ -96,9 +96,9 @@ void Recorder::add(ProbeEvent::Kind kind, std::size_t detail) {
 
 void Recorder::append(const ProbeEvent& event) {
   recording_.events.push_back(event);
-  if (options_.observer.notify == nullptr) return;
+  if (options_.observer == nullptr) return;
   const RecorderPause pause;
-  options_.observer.notify(options_.observer.self, recording_.events.size() - 1);
+  (*options_.observer)(recording_.events.size() - 1);
 }
 
 RecorderPause::RecorderPause() : paused_(std::exchange(thread_recorder, nullptr)) {}

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <span>
@@ -95,10 +96,7 @@ struct Recording {
 };
 
 // Looks at the live state while it is recorded. What it calls is not recorded.
-struct EventObserver {
-  void (*notify)(void* self, std::size_t event) = nullptr;
-  void* self = nullptr;
-};
+using EventObserver = std::function<void(std::size_t event)>;
 
 class LiveVariables;
 struct LiveRoot;
@@ -118,7 +116,7 @@ struct RecorderOptions {
   std::size_t limit = SIZE_MAX / 2;
   std::string_view root_file = {};  // if set, only its calls are recorded, with all that they call
   void (*when_full)() = nullptr;    // called before anything is left out
-  EventObserver observer = {};      // called after each event, except a Guard
+  const EventObserver* observer = nullptr;   // called after each event, except a Guard
   void (*after_outermost_call)() = nullptr;  // may empty the recording
 };
 

@@ -452,7 +452,7 @@ ORRERY_BUG(DefragUnlockedVsSnapshot,
 ORRERY_BUG(SnapdbCleanupRacesApply,
     .name = "snapdb_cleanup_races_apply",
     .card = "B28", .issue = "#18055", .fix = "PR #22046", .severity = Medium,
-    .affected = "open; since 3.4.8",
+    .affected = "open; since 3.4.8", .open_since = "3.4.8",
     .invariant = "NobodyPanics",
     .sentence = "A second snapshot arrives while the first is waiting to be installed, and the cleanup deletes "
                 "the first snapshot's file as outdated.",

@@ -82,6 +82,8 @@ struct BugRow {
   std::string_view fix;    // "#19188"
   Severity severity = {};
   std::string_view affected;  // releases, in words
+  // If etcd has not fixed it: the first release that may have it, such as "3.4.8".
+  std::string_view open_since = {};
   std::string_view invariant =
       {};                     // the check of core/sim/invariants that finds it; empty = none does
   std::string_view sentence;  // its effect, in one sentence

@@ -42,10 +42,8 @@ StepTrace record_step(const sim::World& before, const sim::Action& action,
   sim::World world = before;
   const sim::CallRecorder student(before);
   ObservedStep observed{observer, world, out.recording};
-  const auto notify = [](void* self, std::size_t at) {
-    static_cast<ObservedStep*>(self)->notify(at);
-  };
-  if (observer) options.observer = {notify, &observed};
+  const probes::EventObserver notify = [&](std::size_t at) { observed.notify(at); };
+  if (observer) options.observer = &notify;
   try {
     const StepRoot live(world, action, out.member);
     const probes::Recorder recorder(out.recording, live.added_to(options), &out.guards);

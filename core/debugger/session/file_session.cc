@@ -10,9 +10,6 @@
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
-#include "real_etcd/importer/find_data_dirs.h"
-#include "real_etcd/importer/import_cluster.h"
-#include "real_etcd/importer/run_to_script.h"
 #include "script/console/debugger/counterexample_run.h"
 #include "script/console/expected_output_comparison.h"
 #include "script/console/runs/debugger_setup.h"
@@ -32,6 +29,8 @@
 #include "script/scenario/script_lines.h"
 #include "search/fuzz/rule_search.h"
 #include "search/outcomes/outcomes_command.h"
+#include "session/add_ons.h"
+#include "session/run_to_script.h"
 #include "session/source_text.h"
 #include "sim/student_function.h"
 
@@ -167,7 +166,7 @@ Result<void> write_scenario(const FileSession& session, const std::string& file,
                             const ProgressCallback& progress, script::Outcome& outcome) {
   const auto lines = session.scenario().script_lines(session.interpreter(), progress);
   if (!lines) return fail(lines.error().code, text("{}: {}", file, lines.error().detail));
-  auto written = importer::write_script(session.interpreter().timeline(), *lines, file);
+  auto written = write_with_disks(session.interpreter().timeline(), *lines, file);
   const auto is_left_out = [](const std::string& line) {
     return line.starts_with(scenario::kLeftOutPrefix);
   };
@@ -213,7 +212,7 @@ bool is_command(const script::CommandBody& body, std::initializer_list<std::stri
 }
 
 bool holds_disks(const sim::Timeline& timeline) {
-  return !importer::installs_of(timeline).empty();
+  return !installs_of(timeline).empty();
 }
 
 FileSession::FileSession() : scenario_(std::make_shared<scenario::EditableScenario>()) {
@@ -511,7 +510,6 @@ Result<void> FileSession::load_member(const script::LoadMember& load, const std:
   return {};
 }
 
-// Installs the members' disks one by one, without advancing time until all are running.
 Result<void> FileSession::open(const std::vector<std::string>& names, const script::TextPlace& from,
                                script::Outcome& outcome) {
   std::vector<std::string> paths;
@@ -522,25 +520,13 @@ Result<void> FileSession::open(const std::vector<std::string>& names, const scri
   }
   const std::string& first = paths.front();
   const bool is_file = platform::file_exists(first) && !platform::folder_exists(first);
-  if (paths.size() == 1 && is_file && !importer::holds_members(first)) {
+  const FileType* type = file_type_of(first);
+  if (paths.size() == 1 && is_file && type == nullptr)
     return load(first, capabilities_.for_opened_file(), Restores::Everything, outcome);
-  }
-  auto found = importer::find_members(paths, progress_callback_);
-  if (!found) return fail(found.error());
-  if (!found->refusal.empty() && !found->report) return fail(Errc::InvalidArgument, found->refusal);
-  outcome.add(script::Piece::Kind::Output, importer::to_text(*found), script::Piece::Wording::Free);
-  // A report has a verdict even if it has no members that can be started.
-  const bool starts_members = !found->members.empty() && found->refusal.empty();
-  if (starts_members) interpreter_.adopt(sim::Timeline(found->config));
-  report_ = found->report;
-  if (!starts_members) return {};
-  for (const importer::FoundMember& one : found->members) {
-    const script::Outcome started =
-        interpreter_.install({.member = one.directory_scan.name, .folder = one.path}, one.disk);
-    for (const script::Piece& piece : started.pieces) outcome.add(piece.kind, piece.text);
-    if (started.error) return fail(*started.error);
-  }
-  return {};
+  const auto fallback = std::ranges::find_if(add_ons().file_types, &FileType::is_fallback);
+  if (type == nullptr && fallback != add_ons().file_types.end()) type = &*fallback;
+  if (type == nullptr) return lacks_add_on(text("open {}, which is no script or saved run", first));
+  return type->open(paths, interpreter_, progress_callback_, outcome, opened_details_);
 }
 
 Result<void> FileSession::load(const std::string& file, Capabilities of_script, Restores restores,

@@ -4,6 +4,7 @@
 // with none (capabilities.h).
 #pragma once
 
+#include <any>
 #include <initializer_list>
 #include <memory>
 #include <string>
@@ -21,10 +22,6 @@
 #include "session/program_gate.h"
 #include "session/script_files.h"
 #include "session/student_variant.h"
-
-namespace orrery::robustness {
-struct CheckedReport;
-}  // namespace orrery::robustness
 
 namespace orrery::scenario {
 class EditableScenario;
@@ -84,8 +81,8 @@ class FileSession {
   // Replaces the run with that of a script without narration. A line that fails does not stop it.
   Result<void> open_scenario(const script::Script& script);
 
-  // The robustness test report that the last `open` read, or null. The pointer is never compared.
-  const std::shared_ptr<const robustness::CheckedReport>& opened_report() const { return report_; }
+  // What the add-on that carried out the last `open` has left for its views (add_ons.h).
+  const std::any& opened_details() const { return opened_details_; }
 
   // Applies this variant's words and seeds to the scripts read from here on.
   void vary(Variation variation) { variation_ = std::move(variation); }
@@ -141,7 +138,7 @@ class FileSession {
   mutable std::shared_ptr<scenario::EditableScenario> scenario_;
   Capabilities capabilities_;
   ScriptFiles files_;
-  std::shared_ptr<const robustness::CheckedReport> report_;  // never compared
+  std::any opened_details_;
   Variation variation_;
   ProgressCallback progress_callback_;
   std::vector<script::RecordedProbe> view_to_save_;

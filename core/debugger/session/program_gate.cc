@@ -5,7 +5,6 @@
 #include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "own_raft/node_runner/go_bridge/go_raft_build.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
@@ -56,25 +55,26 @@ void remember_own_program(const std::string& program) {
                              {.is_private = true, .is_synced = false});
 }
 
+ProgramGate::ProgramGate() {
+  if (add_ons().new_launcher) launcher_ = add_ons().new_launcher();
+}
+
 sim::ExternalNodeInterface ProgramGate::programs() {
-  const auto answer = [this](const sim::World& world, std::uint32_t member) {
+  const auto answer = [this](const sim::World& world, std::uint32_t member) -> Result<sim::Reply> {
+    if (!launcher_.programs.answer) return lacks_add_on("run your own Raft");
     return admit(world.config().program).and_then([&] {
-      return pool_.programs().ask(world, member);
+      return launcher_.programs.ask(world, member);
     });
   };
   const auto trace = [this](const sim::World& world, std::uint32_t member,
                             std::size_t from) -> Result<std::vector<std::string>> {
     if (const auto admitted = admit_silently(world.config().program); !admitted)
       return fail(admitted.error());
-    const sim::ExternalNodeInterface pool = pool_.programs();
-    if (!pool.trace) return fail(Errc::Unsupported, "the program cannot be started here");
-    return pool.trace(world, member, from);
+    if (!launcher_.programs.trace)
+      return fail(Errc::Unsupported, "the program cannot be started here");
+    return launcher_.programs.trace(world, member, from);
   };
-  const auto restart = [this] {
-    const sim::ExternalNodeInterface pool = pool_.programs();
-    if (pool.restart) pool.restart();
-  };
-  return {.answer = answer, .trace = trace, .restart = restart};
+  return {.answer = answer, .trace = trace, .restart = launcher_.programs.restart};
 }
 
 // A panel asks for traces while it is drawn, which is no time to ask the user a question.
@@ -91,11 +91,8 @@ Result<void> ProgramGate::admit_silently(const std::string& program) {
 
 Result<void> ProgramGate::build(const std::string& program,
                                 const ProgressCallback& progress_callback) {
-  const auto raft = external_node::go_raft_of(program);
-  if (!raft) return {};
-  if (auto admitted = admit(program); !admitted) return admitted;
-  const auto built = node_runner::build_go_raft(*raft, progress_callback);
-  return built ? Result<void>() : fail(built.error());
+  if (!launcher_.build) return {};
+  return launcher_.build(program, [&] { return admit(program); }, progress_callback);
 }
 
 void ProgramGate::begin_command(const Capabilities& capabilities, std::string program) {

@@ -7,18 +7,20 @@
 #include <string>
 
 #include "base/progress_callback.h"
-#include "own_raft/node_runner/node_process_pool.h"
+#include "session/add_ons.h"
 #include "session/capabilities.h"
 
 namespace orrery::course {
 
 class ProgramGate {
  public:
+  ProgramGate();
+
   // Valid as long as the gate is.
   sim::ExternalNodeInterface programs();
 
   void approve(const std::string& program) { admitted_.insert(program); }
-  // Builds a Go Raft into the cache. The running build stays in use, so the debugger survives a compiler error.
+  // Builds the program, if Orrery does that. The running build stays in use, so the debugger survives a compiler error.
   Result<void> build(const std::string& program, const ProgressCallback& progress_callback);
 
   // Brackets one command. `program` is the one that the run has before it, and is empty if the command replaces the
@@ -32,7 +34,7 @@ class ProgramGate {
  private:
   Result<void> admit_silently(const std::string& program);
 
-  node_runner::NodeProcessPool pool_;
+  ProgramLauncher launcher_;
   Capabilities capabilities_;
   bool is_in_command_ = false;
   bool was_declined_ = false;  // so that one command asks once

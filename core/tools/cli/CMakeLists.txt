@@ -12,7 +12,7 @@ orrery_library(cli
     mirror/client_program_replay.cc mirror/compare_with_etcd.cc
     control/control_script.cc control/control_server.cc
   USES base raft_script sim datadir console terminal scenario outcomes platform node_runner fuzz course net net_server net_live
-    net_client etcd exporter anonymize mirror function_grader raft_grader gradebook authoring)
+    net_client etcd exporter importer anonymize mirror function_grader raft_grader gradebook authoring)
 # As an object of its own, it is all that ORRERY_FAST recompiles here.
 set_source_files_properties(unoptimized_notice.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS ORRERY_IS_FAST=$<BOOL:${ORRERY_FAST}>)
@@ -36,5 +36,6 @@ add_executable(orrery
   arguments/own_raft_arguments.cc)
 orrery_unity(orrery)
 target_link_libraries(orrery PRIVATE orrery_warnings orrery_cli orrery_cli_confirm orrery_cli_own_raft CLI11::CLI11)
+orrery_link_add_ons(orrery)
 orrery_hot_first(orrery)
 orrery_precompiled(orrery)

@@ -65,3 +65,5 @@ orrery_library(net_client
     client/response_normalization.cc client/grpc_client.cc client/grpc_client_stream.cc
   USES base proto server net net_json
   LINKS gRPC::grpc++ protobuf::libprotobuf)
+
+orrery_add_on(server EXTENDS gui SOURCES server/server_add_on.cc USES net_server file_session)

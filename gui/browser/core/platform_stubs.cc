@@ -14,7 +14,7 @@
 #include "platform/sandbox/free_memory.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
-#include "real_etcd/importer/import_cluster.h"
+#include "session/add_ons.h"
 
 namespace orrery {
 namespace browser {
@@ -134,23 +134,24 @@ std::uint64_t free_memory() {
 
 }  // namespace platform
 
-namespace importer {
+namespace browser {
+namespace {
 
-bool holds_members(const std::string& /*path*/) {
-  return false;
+Result<void> refuse_data_dirs(const std::vector<std::string>& paths, script::Interpreter& /*run*/,
+                              const ProgressCallback& /*progress*/, script::Outcome& /*outcome*/,
+                              std::any& /*details*/) {
+  return fail(
+      Errc::Unsupported,
+      text("{}: the web app opens scripts and saved runs; use orrery-gui for data directories",
+           paths.front()));
 }
 
-Result<FoundCluster> find_members(const std::vector<std::string>& paths, const ProgressCallback&,
-                                  std::uint64_t /*free_memory*/) {
-  return fail(Errc::Unsupported,
-              text("{}: the web app opens scripts and saved runs; use orrery-gui "
-                   "for data directories",
-                   paths.empty() ? "" : paths.front()));
-}
+const course::AddOn data_dirs_add_on([](course::AddOns& all) {
+  all.file_types.push_back({.is_of_type = [](const std::string& /*path*/) { return false; },
+                            .open = refuse_data_dirs,
+                            .is_fallback = true});
+});
 
-std::string to_text(const FoundCluster& /*found*/) {
-  return {};
-}
-
-}  // namespace importer
+}  // namespace
+}  // namespace browser
 }  // namespace orrery

@@ -3,10 +3,10 @@
 #include <utility>
 
 #include "base/json_string.h"
-#include "course/function_grader/bridge/runner.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/hidden_rule.h"
+#include "session/add_ons.h"
 #include "sim/replay.h"
 
 namespace orrery::gui {
@@ -47,7 +47,7 @@ course::Capabilities Session::capabilities() {
     return program_prompt_ && program_prompt_(q(json_string(program)));
   };
   auto out = course::Capabilities::of_user(approves);
-  out.build_function = course::function_grader::build_function;
+  out.build_function = course::add_ons().build_function;
   return out;
 }
 

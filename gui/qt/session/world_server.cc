@@ -1,7 +1,6 @@
 #include "gui/qt/session/world_server.h"
 
 #include "gui/qt/paint/qt_strings.h"
-#include "serve/server/debugger_api_server.h"
 
 namespace orrery::gui {
 namespace {
@@ -11,6 +10,7 @@ constexpr int kEvery = 500;  // units: milliseconds; probes over HTTP end by the
 }  // namespace
 
 WorldServer::WorldServer(QObject* parent) : QObject(parent) {
+  if (course::add_ons().new_server) server_ = course::add_ons().new_server();
   clock_.setInterval(kEvery);
   connect(&clock_, &QTimer::timeout, this, &WorldServer::activity);
 }
@@ -20,7 +20,7 @@ WorldServer::~WorldServer() = default;
 // The notifier must be destroyed before its descriptor is closed.
 void WorldServer::listen() {
   notifier_.reset();
-  if (server_ == nullptr) {
+  if (!is_listening()) {
     clock_.stop();
     return;
   }
@@ -31,18 +31,19 @@ void WorldServer::listen() {
 
 Result<std::string> WorldServer::run_listen_command(const script::Listen& command,
                                                     script::Interpreter& interpreter) {
+  if (server_ == nullptr) return course::lacks_add_on("serve real clients");
   if (command.kind == script::Listen::Kind::Close) notifier_.reset();
-  auto done = net::run_listen_command(command, server_, interpreter);
+  auto done = server_->listen(command, interpreter);
   listen();
   Q_EMIT changed();
   return done;
 }
 
 std::vector<std::string> WorldServer::poll(script::Interpreter& interpreter) {
-  if (server_ == nullptr) return {};
+  if (!is_listening()) return {};
   if (!interpreter.live().branch()) notifier_.reset();
-  std::vector<std::string> lines = net::poll(server_, interpreter);
-  if (server_ == nullptr) {
+  std::vector<std::string> lines = server_->poll(interpreter);
+  if (!is_listening()) {
     listen();
     Q_EMIT changed();
   }
@@ -50,17 +51,16 @@ std::vector<std::string> WorldServer::poll(script::Interpreter& interpreter) {
 }
 
 void WorldServer::close(script::Interpreter& interpreter) {
-  if (server_ == nullptr) return;
+  if (!is_listening()) return;
   notifier_.reset();
-  server_->end(interpreter);
-  server_.reset();
+  server_->close(interpreter);
   listen();
   Q_EMIT changed();
 }
 
 QStringList WorldServer::endpoints() const {
   QStringList out;
-  if (server_ == nullptr) return out;
+  if (!is_listening()) return out;
   for (const std::string& one : server_->endpoints()) out << q(one);
   return out;
 }

@@ -1,4 +1,4 @@
-// ListenerRole the simulated cluster to external etcd clients from Qt's event loop.
+// Serves the simulated cluster to external etcd clients from Qt's event loop.
 #pragma once
 
 #include <memory>
@@ -13,10 +13,7 @@
 
 #include "base/result.h"
 #include "script/console/interpreter.h"
-
-namespace orrery::net {
-class SteppedServer;
-}
+#include "session/add_ons.h"
 
 namespace orrery::gui {
 
@@ -44,8 +41,9 @@ class WorldServer : public QObject {
 
  private:
   void listen();
+  bool is_listening() const { return server_ != nullptr && server_->is_listening(); }
 
-  std::unique_ptr<net::SteppedServer> server_;
+  std::unique_ptr<course::ClientServer> server_;  // null without that add-on
   std::unique_ptr<QSocketNotifier> notifier_;
   QTimer clock_;
 };

@@ -123,7 +123,7 @@ TEST(BugWalkthroughs, DivergenceInImportedDataDirectoriesIsReportedExplainedAndS
       u"n3 has diverged from n1 and n2 at revision 4"_s))
       << driver.window().notices().text().toStdString();
   driver.click(driver.window().notices().act_button());
-  EXPECT_EQ(driver.window().view(), WindowView::Diverged);
+  EXPECT_EQ(driver.window().view(), WindowView::Findings);
   driver.press(Qt::Key_Escape);
   driver.press(Qt::Key_F5, Qt::ControlModifier);
   driver.choose(u"an invariant violation"_s);

@@ -13,8 +13,8 @@
 #include "base/text.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/svg_device.h"
+#include "gui/qt/real_etcd/report_page.h"
 #include "gui/qt/render.h"
-#include "gui/qt/reports/report_page.h"
 #include "platform/files.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/readable.h"
@@ -172,8 +172,8 @@ TEST(ReportPage, OpensAtTheFirstViolationAndEnterGoesToTheNext) {
 
   ASSERT_TRUE(driver.window().open(folder.path()));
 
-  ReportPage& page = driver.window().report();
-  EXPECT_EQ(driver.window().view(), WindowView::Report);
+  ASSERT_EQ(driver.window().view(), WindowView::Findings);
+  ReportPage& page = *driver.window().findChild<ReportPage*>();
   EXPECT_TRUE(page.verdict().contains(u"not linearizable"_s)) << page.verdict().toStdString();
   EXPECT_TRUE(page.checks().contains(u"data directories (the report has none)"_s));
   EXPECT_TRUE(page.text().startsWith(u"Violates \"linearizable\""_s));

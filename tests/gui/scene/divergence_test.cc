@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "gui/scene/timeline/divergence_picture.h"
+#include "gui/scene/real_etcd/divergence_picture.h"
 
 namespace orrery::scene {
 namespace {

@@ -45,10 +45,8 @@ bool looks_like(const BugRow& row, const SymptomAnswers& answers) {
 
 // No preset has a bug that etcd has not confirmed, but any release since its first may have it.
 bool is_open_in(const BugRow& row, const server::Release& release) {
-  const std::size_t since = row.affected.find("since ");
-  if (!row.affected.starts_with("open")) return false;
-  if (since == std::string_view::npos) return true;
-  const auto first = server::find_release(row.affected.substr(row.affected.find(' ', since) + 1));
+  if (row.open_since.empty()) return false;
+  const auto first = server::find_release(row.open_since);
   return !first || std::pair(first->release.line, first->release.patch) <=
                        std::pair(release.line, release.patch);
 }

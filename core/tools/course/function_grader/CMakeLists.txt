@@ -28,3 +28,5 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CMAKE_SIZEOF_VOID_P EQUAL 8 AND ORRERY_H
 else()
   message(STATUS "The debugger will not run students' C++ functions: that needs 64-bit Linux, libstdc++ and ld --wrap")
 endif()
+
+orrery_add_on(function_grader EXTENDS gui SOURCES function_grader_add_on.cc USES function_grader)

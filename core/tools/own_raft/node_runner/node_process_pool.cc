@@ -141,14 +141,14 @@ struct NodeProcessPool::Players {
 NodeProcessPool::NodeProcessPool() : players_(std::make_shared<Players>()) {}
 
 sim::ExternalNodeInterface NodeProcessPool::programs() const {
-  Players* players = players_.get();
-  const auto answer = [players](const sim::World& world, std::uint32_t member) {
+  const auto answer = [players = players_](const sim::World& world, std::uint32_t member) {
     return players->answer(world, member);
   };
-  const auto trace = [players](const sim::World& world, std::uint32_t member, std::size_t from) {
+  const auto trace = [players = players_](const sim::World& world, std::uint32_t member,
+                                          std::size_t from) {
     return players->trace(world, member, from);
   };
-  return {.answer = answer, .trace = trace, .restart = [players] { *players = {}; }};
+  return {.answer = answer, .trace = trace, .restart = [players = players_] { *players = {}; }};
 }
 
 Result<void> NodeProcessPool::prepare(const std::string& program) const {

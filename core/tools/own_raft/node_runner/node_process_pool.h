@@ -20,7 +20,7 @@ class NodeProcessPool {
  public:
   NodeProcessPool();
 
-  // Returns a handle for worlds of any program. It is valid while this pool or a copy of it lives.
+  // Returns a handle for worlds of any program. Like a copy of the pool, it keeps the processes alive.
   sim::ExternalNodeInterface programs() const;
 
   // Builds the program now if it is a Go Raft. Otherwise that happens when its first member starts.

@@ -1,4 +1,4 @@
-#include "gui/qt/reports/report_page.h"
+#include "gui/qt/real_etcd/report_page.h"
 
 #include <algorithm>
 #include <map>
@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/timeline/report_picture.h"
+#include "gui/scene/real_etcd/report_picture.h"
 #include "real_etcd/robustness/report_text.h"
 
 namespace orrery::gui {

@@ -8,13 +8,13 @@
 #include "base/result.h"
 #include "sim/timeline.h"
 
-namespace orrery::importer {
+namespace orrery::course {
 
 // Returns the actions of the current branch that install a disk.
 std::vector<sim::Install> installs_of(const sim::Timeline& timeline);
 
 // `lines` are the scenario of the current branch, with its `cluster`. Fails if a file cannot be written.
-Result<void> write_script(const sim::Timeline& timeline, std::vector<std::string> lines,
-                          const std::string& file);
+Result<void> write_with_disks(const sim::Timeline& timeline, std::vector<std::string> lines,
+                              const std::string& file);
 
-}  // namespace orrery::importer
+}  // namespace orrery::course

@@ -1,4 +1,4 @@
-#include "gui/scene/timeline/report_picture.h"
+#include "gui/scene/real_etcd/report_picture.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "gui/qt/reports/divergence_page.h"
+#include "gui/qt/real_etcd/divergence_page.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -9,7 +9,7 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/timeline/divergence_picture.h"
+#include "gui/scene/real_etcd/divergence_picture.h"
 
 namespace orrery::gui {
 namespace {

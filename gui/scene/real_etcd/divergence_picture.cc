@@ -1,4 +1,4 @@
-#include "gui/scene/timeline/divergence_picture.h"
+#include "gui/scene/real_etcd/divergence_picture.h"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "real_etcd/importer/run_to_script.h"
+#include "session/run_to_script.h"
 
 #include <vector>
 
@@ -7,7 +7,7 @@
 #include "platform/files.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::importer {
+namespace orrery::course {
 namespace {
 
 bool is_load(const std::string& line) {
@@ -27,8 +27,8 @@ std::vector<sim::Install> installs_of(const sim::Timeline& timeline) {
   return out;
 }
 
-Result<void> write_script(const sim::Timeline& timeline, std::vector<std::string> lines,
-                          const std::string& file) {
+Result<void> write_with_disks(const sim::Timeline& timeline, std::vector<std::string> lines,
+                              const std::string& file) {
   std::string heading;
   for (; lines.front().starts_with('#'); lines.erase(lines.begin()))
     heading += lines.front() + "\n";
@@ -72,4 +72,4 @@ Result<void> write_script(const sim::Timeline& timeline, std::vector<std::string
   return platform::write_file(file, out, {.is_private = !installs.empty()});
 }
 
-}  // namespace orrery::importer
+}  // namespace orrery::course

@@ -1,4 +1,4 @@
-#include "gui/scene/timeline/imported_members.h"
+#include "gui/scene/real_etcd/imported_members.h"
 
 #include <string>
 #include <vector>

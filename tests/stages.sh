@@ -21,6 +21,8 @@ unmet_need() {
   esac
 }
 
+test_one_meaning() { ORRERY_SCENARIOS=300 test_release -R '^OneMeaning\.'; }
+
 orrery=$root/build/bin/orrery stock=$root/tests/stock
 row sweeps ci - "the other cases of the wide sweeps (tests/sweeps/sweeps.cmake), and a short comparison with Debian's etcd" \
   test_release -L '^sweep$'
@@ -39,6 +41,8 @@ row truth nightly - "answers of Why? about random runs have no sentence that the
   sample --runs "$root/tests/debugger/explain/truth/check.py" "$orrery"
 row search nightly - "finds of the search have their symptom and lack it in a control" \
   sample --count "$root/tests/tools/search/outcomes/search_check.py" "$orrery" controls
+row meaning nightly - "300 generated scenarios give the same results in a script, a lab, the prompt, the C++ API and --control" \
+  test_one_meaning
 row hidden full - "the search shows the mechanism of a hidden fault in 80 of 100 scenarios" \
   "$root/tests/tools/search/outcomes/search_check.py" "$orrery" hidden
 row lines full - "the calls, lines and values that the debugger records are those that gcov and gdb find without probes" test_lines

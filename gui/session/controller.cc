@@ -78,7 +78,11 @@ bool Controller::execute(std::string_view line) {
 bool Controller::execute_typed(std::string_view typed) {
   if (trimmed(typed).empty() || is_busy()) return false;
   script::Shell shell = *shell_;
-  const script::Paste paste = script::read_paste(typed, shell, {.members = world().member_count()});
+  script::InputContext context{.members = world().member_count()};
+  const auto& branches = timeline().branches();
+  if (branches.size() == 1 && branches[0].length() == 0 && !interpreter().in_lab())
+    context.empty_run = interpreter().timelines();
+  const script::Paste paste = script::read_paste(typed, shell, context);
   const auto checked = paste.check();
   const auto is_command = [](const script::PastedLine& line) {
     return !line.text.starts_with('#');

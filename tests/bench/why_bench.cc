@@ -77,10 +77,10 @@ BENCHMARK_CAPTURE(BM_WhyTestedCauses, long_run, long_script())->Unit(benchmark::
 
 // Each has about 5,000 steps. Neither election timeout helps in the first, and both only postpone the second.
 constexpr const char* kDeposedLeader =
-    "cluster 3 --as v3.4.23\nsettle election\nrepeat 20 put k% v\npartition n2\nrun 26s\nheal\n"
+    "cluster 3 --as v3.4\nsettle election\nrepeat 20 put k% v\npartition n2\nrun 26s\nheal\n"
     "until leader != none and leader.term > 2 within 10s\n";
 constexpr const char* kFrozenLeader =
-    "cluster 3 --as v3.4.23\nsettle election\nrun 25s\nfreeze n3\nrun 3s\n";
+    "cluster 3 --as v3.4\nsettle election\nrun 25s\nfreeze n3\nrun 3s\n";
 constexpr const char* kLostLease =
     "cluster 3\nsettle election\nlease grant 5\nlease keep-alive L1 --client=c2 &\nrun 8s\n"
     "partition c2\nrun 17s\nheal\nrun 1s\n";

@@ -7,7 +7,7 @@ PERIODIC = "--auto-compaction-mode=periodic --auto-compaction-retention=20s"
 
 
 def exactly(release, members=1):
-    return f"cluster {members} --as {release} --exact\nsettle election"
+    return f"cluster {members} --as {release}\nsettle election"
 
 
 @pytest.mark.parametrize(("release", "compacted"), [("v3.4.23", "< 3"), ("v3.6.14", "== 3")])
@@ -22,7 +22,7 @@ def test_a_failed_periodic_compaction_is_tried_again(console):
     console(f"cluster 1 {PERIODIC}", "settle election", *refused, "expect n1.compacted == 2")
 
 
-@pytest.mark.parametrize(("release", "is_rejected"), [("v3.5.15 --exact", True), ("v3.5.2 --exact", False), ("v3.5", False)])
+@pytest.mark.parametrize(("release", "is_rejected"), [("v3.5.15", True), ("v3.5.2", False), ("v3.5", False)])
 def test_a_member_that_lags_by_one_entry_rejects_a_new_token(console, release, is_rejected):
     setup = (
         f"cluster 3 --as {release}",
@@ -69,7 +69,7 @@ def test_the_client_refuses_an_update_that_etcd_would_take(console):
     assert "expected peer URLs" in console(exactly("v3.6.14"), "member update n1 --peer-urls=nowhere", status=2)
 
 
-@pytest.mark.parametrize(("release", "events"), [("v3.4.23 --exact", 2), ("v3.4.24 --exact", 1), ("v3.4", 1)])
+@pytest.mark.parametrize(("release", "events"), [("v3.4.23", 2), ("v3.4.24", 1), ("v3.4", 1)])
 def test_an_old_client_repeats_an_event_after_a_progress_notification(console, release, events):
     notified = ("settle election", "watch a", "put a 1", "run 1s", "progress", "run 1s")
     console(f"cluster 1 --as {release}", *notified, "crash n1", "restart n1", "run 5s", f"expect w1.events == {events}")

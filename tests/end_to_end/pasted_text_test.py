@@ -88,16 +88,15 @@ def test_a_line_means_the_same_typed_inserted_and_in_the_saved_script(console, o
     assert digest("load run.crank") == typed
 
 
-def test_an_inserted_line_is_stored_as_etcdctls(console):
-    assert "3  etcdctl lock m" in console(*START, "scenario insert 3 lock m")
+def test_an_inserted_line_is_stored_as_it_was_typed(console):
+    assert "3  lock m" in console(*START, "scenario insert 3 lock m")
 
 
-def test_a_script_keeps_its_meaning(orrery, tmp_path):
+def test_a_script_has_no_shell_quotes(orrery, tmp_path):
     lines = [*START, r'etcdctl put a "x\ny"', r'scenario insert 3 etcdctl put b "x\ny"', "scenario insert 3 lock m"]
-    lines += [r'expect leader.value("a") == "x\ny" and leader.value("b") == "x\ny"']
-    lines += ["lease grant 5 --name svc", "lease timetolive L1"]
-    (tmp_path / "old.crank").write_text("\n".join(lines) + "\n")
-    assert "TTL(60s)" in orrery("play", "old.crank")
+    lines += [r'expect leader.value("a") == "x\ny" and leader.value("b") == "x\ny"', "lease timetolive L1"]
+    (tmp_path / "quotes.crank").write_text("\n".join(lines) + "\n")
+    assert "TTL(10s)" in orrery("play", "quotes.crank")
 
 
 @pytest.mark.parametrize(

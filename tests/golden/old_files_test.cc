@@ -112,6 +112,11 @@ TEST_F(OldRuns, OfOrrery044ReplayAndKeepTheirServerModelWhenSavedAgain) {
   expect_runs_to_keep_model("0.4.4", "model 9");
 }
 
+// Their lines take the shortcuts of a script, and a patch number without --exact stands for its minor version.
+TEST_F(OldRuns, OfOrrery045ReplayAndKeepTheirServerModelWhenSavedAgain) {
+  expect_runs_to_keep_model("0.4.5", "model 10");
+}
+
 TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
   const std::string saved = script::to_text(script::record(sim::Timeline()));
   ASSERT_NE(saved.find("\nset model 11\n"), std::string::npos) << saved;

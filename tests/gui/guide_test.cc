@@ -260,7 +260,7 @@ TEST(GuideOfALab, AnOperationRevealsTheAnswerToTheQuestionBeforeIt) {
 
 // As in the terminal and the page.
 TEST(GuideOfALab, ATaskWithAnEmbeddedQuestionIsDoneWhenItsGoalIsMet) {
-  Student student(R"(cluster 3 --seed 1 --as v3.6.0
+  Student student(R"(cluster 3 --seed 1 --as v3.6
 settle
 task Write b = 2.
 ask Which revision will it get?
@@ -539,7 +539,7 @@ INSTANTIATE_TEST_SUITE_P(Labs, EveryLab, ::testing::Range(1, 34));
 
 // A lab that plays scenes between its passages and names commands in its tasks, as teachers' own labs may.
 constexpr const char* kNarratedLab = R"(# For tests.
-cluster 3 --seed 1 --as v3.6.0
+cluster 3 --seed 1 --as v3.6
 focus stage
 say This cluster has three members.
 until leader != none within 5s

@@ -10,7 +10,7 @@
 namespace orrery::gui::testing {
 
 inline constexpr const char* kSmallLab = R"(# For tests.
-cluster 3 --seed 1 --as v3.6.0
+cluster 3 --seed 1 --as v3.6
 until leader != none within 5s
 settle
 say A leader is elected.

@@ -9,7 +9,7 @@ import { Browser } from './browser.mjs';
 
 const [program, site] = process.argv.slice(2);
 const address = site.startsWith('http') ? site : pathToFileURL(resolve(site, 'orrery.html')).href;
-const kLines = ['cluster 3 --as v3.4.23', 'settle election', 'repeat 20 put k% v', 'partition n2', 'run 26s', 'heal',
+const kLines = ['cluster 3 --as v3.4', 'settle election', 'repeat 20 put k% v', 'partition n2', 'run 26s', 'heal',
   'until leader != none and leader.term > 2 within 10s'];
 
 // It runs in the page, so that no round trip to the browser is counted.

@@ -91,7 +91,7 @@ async function askAboutAWatcher() {
 }
 
 async function askInWords() {
-  for (const line of ['cluster 3 --as v3.4.23', 'until leader == n3 within 5s', 'put a 1', 'partition n1', 'run 6s', 'heal', 'run 3s']) await page.type(line);
+  for (const line of ['cluster 3 --as v3.4', 'until leader == n3 within 5s', 'put a 1', 'partition n1', 'run 6s', 'heal', 'run 3s']) await page.type(line);
   await askWhy();
   await page.press('w');
   await page.driver.insert('hy did we lose the leader');

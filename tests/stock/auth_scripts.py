@@ -67,7 +67,7 @@ class AuthScript:
         self.has_snapshots = len(self.members) > 1 and not release.startswith("3.4.") and self.random.randrange(3) > 0
         if self.has_snapshots:
             flags += " --snapshot-count=12 --snapshot-catchup-entries=8"
-        self.lines = [f"cluster {len(self.members)} --preset v{release} --exact --seed {seed} {flags}", "settle election"]
+        self.lines = [f"cluster {len(self.members)} --preset v{release} --seed {seed} {flags}", "settle election"]
 
     def as_root(self, request: str, member: str = "n1") -> None:
         """Sends a request with a new login."""

@@ -88,7 +88,7 @@ def write_call_script(release: str, seed: int, file: Path) -> None:
     """Writes one script, whose members n1 and n2 are followers."""
     turn = seed // (2 * len(SITUATIONS))  # two releases take turns with the seeds
     stage, flags, calls = SITUATIONS[seed % len(SITUATIONS)]
-    lines = [f"cluster 3 --preset v{release} --exact --seed 1", "settle election", "expect leader == n3", *SETUP, *stage]
+    lines = [f"cluster 3 --preset v{release} --seed 1", "settle election", "expect leader == n3", *SETUP, *stage]
     for number in range(turn * CALLS_IN_A_SCRIPT, (turn + 1) * CALLS_IN_A_SCRIPT):
         lines += [f"etcdctl {flags} {calls[number % len(calls)]}", "run 250ms"]
     file.write_text("\n".join([*lines, "expect n1.status == up", ""]))

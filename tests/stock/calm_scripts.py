@@ -25,7 +25,7 @@ class CalmScript:
         self.random = random.Random(seed)
         self.release = releases[seed % 2]
         self.size = self.random.choice([1, 1, 2, 3, 3])
-        self.lines = [f"cluster {self.size} --preset v{self.release} --exact --seed {seed}{self.flag(self.release)}"]
+        self.lines = [f"cluster {self.size} --preset v{self.release} --seed {seed}{self.flag(self.release)}"]
         self.lines.append("settle election")
         self.has_auth = False
         self.is_healthy = False
@@ -125,7 +125,7 @@ class CalmScript:
         self.add(f"member add {name} --peer-urls={peer_url(self.size + 1)}{' --learner' * is_learner}{self.via()}")
         release = self.some_release()
         self.size += 1
-        if not self.add("run 20ms", f"join {name} --preset v{release} --exact{self.flag(release)}", "run 3s"):
+        if not self.add("run 20ms", f"join {name} --preset v{release}{self.flag(release)}", "run 3s"):
             self.size -= 1
             return
         self.is_healthy = False
@@ -163,7 +163,7 @@ class CalmScript:
         options = ""
         if self.random.randrange(2):
             release = self.some_release()
-            options = f" --preset v{release} --exact{self.flag(release)}"
+            options = f" --preset v{release}{self.flag(release)}"
         if not self.up and self.random.randrange(4) == 0:
             options += " --force-new-cluster"
         self.add(f"restart {self.random.choice(self.down)}{options}", "run 4s")

@@ -95,7 +95,7 @@ async def stand_for(listen, endpoint):
 
 def main():
     arguments = sys.argv[1:]
-    command = [PROGRAM, "etcd", "--as", os.environ.get("ORRERY_AS", "v3.4.23")] + arguments
+    command = [PROGRAM, "etcd", "--preset", os.environ.get("ORRERY_PRESET", "v3.4.23")] + arguments
     cluster = flag(arguments, "initial-cluster")
     names = [one.partition("=")[0] for one in cluster.split(",")]
     if len(names) == 1:

@@ -304,7 +304,7 @@ def main() -> int:
         if programs is None:
             return SKIPPED
         commands = {
-            "ours": [str(wanted.program.resolve()), "etcd", f"--as=v{release}"], "stock": [str(programs / "etcd")]}
+            "ours": [str(wanted.program.resolve()), "etcd", f"--preset=v{release}"], "stock": [str(programs / "etcd")]}
         for guest, host in (("ours", "stock"), ("stock", "ours")):
             if wanted.guest not in (None, guest):
                 continue

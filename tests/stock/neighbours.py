@@ -52,7 +52,7 @@ class Neighbours:
     def launch(self, at: int, release: str, state: str) -> None:
         is_ours = self.kinds[at] == "ours"
         self.members[at].command = (
-            [str(self.ours), "etcd", f"--as=v{release}"] if is_ours else [str(self.programs[release] / "etcd")])
+            [str(self.ours), "etcd", f"--preset=v{release}"] if is_ours else [str(self.programs[release] / "etcd")])
         self.members[at].start(self.members if state == "existing" else self.members[:3], state)
 
     def running(self) -> list[int]:

@@ -23,7 +23,7 @@ class Services : public BesideStock {};
 class Ours {
  public:
   explicit Ours(const std::string& cluster) {
-    say("cluster " + cluster + " --as=v3.4.23 --quota-backend-bytes=600000");
+    say("cluster " + cluster + " --as=v3.4 --quota-backend-bytes=600000");
     say("until leader != none within 5s");
     say("settle");
   }

@@ -1,4 +1,4 @@
-// Tests that upstream etcdctl gives the same output, errors and status against upstream etcd and `orrery serve --as`
+// Tests that upstream etcdctl gives the same output, errors and status against upstream etcd and `orrery serve --preset`
 // its release, for every line in side_by_side/. ORRERY_CASES sets another folder, ORRERY_RELEASE a release other than
 // Debian's 3.4.23, and ORRERY_PACE a time factor for a busy machine.
 #include <algorithm>
@@ -277,7 +277,7 @@ TEST_P(SideBySide, EtcdctlGetsTheSameResponsesFromOrreryAndEtcd) {
   const StockCluster upstream(scratch / "stock", release, what.members);
   const std::string ports = what.members == 1 ? "0" : "0,0,0";
   const Serving serving(
-      text("--as v{} --members {} --listen-client-port {}", release, what.members, ports));
+      text("--preset v{} --members {} --listen-client-port {}", release, what.members, ports));
   ASSERT_TRUE(upstream.is_healthy());
 
   SilentOnes silent;

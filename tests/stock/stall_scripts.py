@@ -44,7 +44,7 @@ class StallScript:
         """Starts a cluster with two keys and a lease."""
         size = self.random.choice(sizes)
         self.members = [f"n{no}" for no in range(1, size + 1)]
-        self.lines = [f"cluster {size} --preset v{self.release} --exact --seed {self.seed}{flags}", "settle election"]
+        self.lines = [f"cluster {size} --preset v{self.release} --seed {self.seed}{flags}", "settle election"]
         self.lines += ["lease grant 600", "put a 0", "put b 0", "run 500ms"]
         self.find_leader()
 

@@ -228,7 +228,7 @@ def main() -> int:
     parser.add_argument("--seconds", type=int, default=5, help="of each measurement")
     wanted = parser.parse_args()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(2))  # so that the members end, too
-    ours = [str(wanted.program.resolve()), "etcd", f"--as=v{wanted.release}"]
+    ours = [str(wanted.program.resolve()), "etcd", f"--preset=v{wanted.release}"]
     theirs = [str(wanted.stock.resolve())] if wanted.stock is not None else ours
     with tempfile.TemporaryDirectory(prefix="three-processes-", dir=ROOT / "build") as scratch:
         clusters = [Cluster(ours, Path(scratch) / "ours"), Cluster(theirs, Path(scratch) / "stock")]

@@ -169,7 +169,7 @@ constexpr auto kSections = std::to_array<Section>({
      "^core/cluster/disk/|^core/sim/(action|event_queue|waiting)|"
      "^\\S*(fault|failpoint)|crash_points|cluster_calls|lease_calls|"
      "server/\\w+/(locks|client_port|bootstrap|restart|start_checks|http2)\\.|"
-     "shutdown\\.cc: etcd can take|snapshot_receive|v2watch|commands/reconcile|[Ww]ithout --exact"},
+     "shutdown\\.cc: etcd can take|snapshot_receive|v2watch|commands/reconcile|[Ww]ithout a patch"},
     {"## Logs, metrics and health checks",
      "^core/tools/serve/api/"
      "\\w*(metrics|counters|debug_vars)|peer_transport|peer_warnings|health_probes|"

@@ -94,7 +94,7 @@ struct BugRow {
   switches::EnumSet<Precondition> preconditions = {};
   std::string_view log_text =
       {};  // parts of the panics, errors or log lines that it causes, separated by |
-  bool damages_data = false;  // if so, it stays off in a live server, which may hold real keys
+  bool damages_data = false;  // if so, its effects outlast an upgrade
 };
 
 // The rows are in the order of the enumerators.

@@ -314,25 +314,27 @@ constexpr std::array kChangeRows{
               "UpdateAcceptsAnyUrl",
               {0, 0, 0, 0},
               "etcdserver/api/v3rpc/member.go (MemberUpdate)",
-              "With --exact, only the client checks the peer URLs of a member update.",
+              "If a patch is named, only the client checks the peer URLs of a member update.",
               false},
-    ChangeRow{Change::TokenNamesEarlierEntry,
-              "TokenNamesEarlierEntry",
-              {kNever, 3, 0, 0},
-              "etcdserver/apply/apply.go (Authenticate)",
-              "With --exact, a simple token has the index of the entry before its login, so a "
-              "member that lags by one entry rejects it.",
-              false},
+    ChangeRow{
+        Change::TokenNamesEarlierEntry,
+        "TokenNamesEarlierEntry",
+        {kNever, 3, 0, 0},
+        "etcdserver/apply/apply.go (Authenticate)",
+        "If a patch is named, a simple token has the index of the entry before its login, so a "
+        "member that lags by one entry rejects it.",
+        false},
     ChangeRow{Change::LearnerRefusalEndsWatch, "LearnerRefusalEndsWatch", kFrom36,
               "api/v3rpc/rpctypes/error.go (ErrGRPCNotSupportedForLearner)",
               "The client cancels a watch that a learner has refused, instead of trying again."},
-    ChangeRow{Change::ClientResumesAfterProgress,
-              "ClientResumesAfterProgress",
-              {24, 8, 0, 0},
-              "clientv3 watch.go (serveSubstream)",
-              "A watch resumes after the revision of its last progress notification. With --exact, "
-              "earlier releases repeat that revision's events.",
-              true},
+    ChangeRow{
+        Change::ClientResumesAfterProgress,
+        "ClientResumesAfterProgress",
+        {24, 8, 0, 0},
+        "clientv3 watch.go (serveSubstream)",
+        "A watch resumes after the revision of its last progress notification. If they are named, "
+        "earlier releases repeat that revision's events.",
+        true},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 

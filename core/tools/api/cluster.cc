@@ -133,7 +133,8 @@ class Cluster::Impl {
     do {
       name = text("w{}", ++watches);
     } while (script::client_of_watch(interpreter.world(), name) != 0);
-    execute(text("{} --name={}{}", line, name, endpoint));
+    // These are the watches of clientv3, which outlast their leader.
+    execute(text("{} --require-leader=false --name={}{}", line, name, endpoint));
     return name;
   }
 
@@ -190,6 +191,7 @@ Cluster::Cluster(const Options& options) : impl_(std::make_unique<Impl>()) {
   }
   std::string line = text("cluster {} --seed={}", options.members, options.seed);
   if (!options.release.empty()) line += " --as " + script::word_text(options.release);
+  if (!options.preset.empty()) line += " --preset " + script::word_text(options.preset);
   if (!options.bugs.empty()) line += " --bug " + script::word_text(joined(options.bugs, ","));
   impl_->execute(line);
   sim::Timeline timeline = impl_->interpreter.timeline();
@@ -327,7 +329,7 @@ void Cluster::advance(Duration duration) {
 }
 
 void Cluster::settle() {
-  impl_->execute("settle election");
+  impl_->execute("settle");
 }
 
 int Cluster::await_leader() {

@@ -13,8 +13,8 @@
 #include "platform/interrupt.h"
 #include "platform/system_calls.h"
 #include "platform/terminal.h"
-#include "script/console/leader_retry.h"
 #include "script/console/password_hashing.h"
+#include "script/console/runs/earlier_meaning.h"
 #include "script/console/shell/command_input.h"
 #include "script/console/shell/password_prompt.h"
 #include "script/console/shell/pipe_filters.h"
@@ -28,9 +28,6 @@ namespace orrery::cli {
 namespace {
 
 constexpr std::string_view kMore = "  ... ";
-
-// The maximum number of retries during an election.
-constexpr int kTurns = 20;
 
 std::string prompt_of(const script::Interpreter& interpreter) {
   const sim::Timeline& timeline = interpreter.timeline();
@@ -226,9 +223,10 @@ std::vector<script::SourceLine> Repl::block_after(const script::SourceLine& line
 
 script::InputContext Repl::input_context() const {
   const script::Interpreter& interpreter = session_.interpreter();
-  return {
-      .place = interpreter.in_lab() ? script::InputPlace::Debugger : script::InputPlace::Terminal,
-      .members = interpreter.world().member_count()};
+  const bool is_old =
+      script::has_earlier_meaning(interpreter.world().config()) && !interpreter.in_lab();
+  return {.place = is_old ? script::InputPlace::OldRun : script::InputPlace::Debugger,
+          .members = interpreter.world().member_count()};
 }
 
 // Returns false if the user quits.
@@ -400,13 +398,9 @@ bool Repl::take_command(const script::ShellCommand& command) {
 
 // A lab's record must have every command that ran, or its replay would end in another state.
 void Repl::print_executed(const script::Command& command) {
-  const std::vector<script::Command> retries = std::exchange(retries_, {});
-  if (!after_) return;
-  after_(command);
-  for (const script::Command& one : retries) after_(one);
+  if (after_) after_(command);
 }
 
-// Retries across a leader election, as a user would, and hides the premature response.
 script::Outcome Repl::execute(const script::Command& command) {
   // Ctrl-C stops a typed `save` or `load`. A closed terminal does not, since that would lose the run.
   session_.set_progress_callback({.go_on = [](std::uint64_t, std::uint64_t) {
@@ -420,22 +414,6 @@ script::Outcome Repl::execute(const script::Command& command) {
                                              course::raft_grader::check_requirement);
   if (progress) session_.interpreter().set_look_up(goes_on);
   session_.set_progress_callback({});
-  for (int turn = 0; turn < kTurns && !outcome.error; ++turn) {
-    const auto again = script::once_more(session_.interpreter(), command.body);
-    if (!again) break;
-    std::vector<script::Piece> pieces = std::move(outcome.pieces);
-    for (const std::string& line : again->lines) {
-      std::erase_if(pieces, [&](const script::Piece& piece) {
-        const bool is_too_early = again->instead_of.find(piece.text) != std::string::npos;
-        return piece.kind == script::Piece::Kind::Note || is_too_early;
-      });
-      const auto next = script::parse_command_text("console", line);
-      if (next) outcome = session_.execute(retries_.emplace_back(*next), line);
-      pieces.insert(pieces.end(), outcome.pieces.begin(), outcome.pieces.end());
-      if (!next || outcome.error) break;
-    }
-    outcome.pieces = std::move(pieces);
-  }
   return outcome;
 }
 

@@ -96,7 +96,6 @@ class Repl {
   std::function<int(script::Guidance)> guide_;
   std::function<void(const script::Command&)> after_;
   std::function<Result<void>(const script::Command&)> gate_;
-  std::vector<script::Command> retries_;  // what execute() added to the last command
   std::uint32_t number_ = 0;
   int status_ = 0;
   bool is_left_ = false;

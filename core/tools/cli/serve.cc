@@ -67,7 +67,8 @@ Result<net::LiveServerOptions> api_options(const ServeOptions& options) {
   out.config.seed = etcd::fresh_seed(options.seed);
   out.config.members = options.members;
   out.config.settings = net::live_settings();
-  if (const auto set = etcd::set_release(options.as, out.config); !set) return fail(set.error());
+  if (const auto set = etcd::set_release(options.as, options.has_bugs, out.config); !set)
+    return fail(set.error());
   if (const auto writable = platform::check_destination(options.record); !writable)
     return fail(writable.error());
   out.recording = !options.record.empty();

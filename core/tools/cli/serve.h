@@ -11,7 +11,8 @@
 namespace orrery::cli {
 
 struct ServeOptions {
-  std::string as;  // the release (etcd::set_release); empty = the default
+  std::string as;         // the release (etcd::set_release); empty = the default
+  bool has_bugs = false;  // it was named with --preset
   std::uint32_t members = 1;
   std::uint64_t seed = 0;  // 0 = unpredictable, because auth tokens derive from it
   std::string host = "127.0.0.1";

@@ -396,12 +396,25 @@ Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRe
   return grade_lines(courses.default_starts(), part, {}, false);
 }
 
+// The lab's lines may mean something else today, so a part without an attempt is played as the record's others are.
+Result<AttemptGrade> grade_untried(Courses& courses, std::size_t part, const LabRecord& record) {
+  for (std::size_t other = 0; other < courses.default_starts().lab().parts().size(); ++other) {
+    if (record.part(other).attempts.empty()) continue;
+    const auto starts =
+        courses.of(courses.default_starts().lab().worlds(), record.attempt(other).release);
+    return starts ? grade_lines(**starts, part, {}, false) : fail(starts.error());
+  }
+  return grade_lines(courses.default_starts(), part, {}, false);
+}
+
 Result<Grade> grade_parts(TaskStarts starts, const LabRecord& record, AnswerCredit credit) {
   Grade out{.parts = {}, .edition = starts.lab().edition()};
   const std::size_t parts = starts.lab().parts().size();
   Courses courses(std::move(starts));
   for (std::size_t part = 0; part < parts; ++part) {
-    auto one = grade_part(courses, part, record.part(part), credit);
+    auto one = record.part(part).attempts.empty()
+                   ? grade_untried(courses, part, record)
+                   : grade_part(courses, part, record.part(part), credit);
     if (!one) return fail(one.error());
     out.parts.push_back(
         as_part(std::move(*one), courses.default_starts().lab().parts()[part].name));

@@ -273,7 +273,7 @@ std::string behavior_list() {
 std::string section() {
   std::string out =
       "\n## Behavior by patch release\n\n"
-      "With `--as v3.5.26`, a member reports that etcd release and has its behavior and bugs.\n"
+      "With `--as v3.5.26`, a member reports that etcd release and has its behavior.\n"
       "The newest releases are 3.4.45, 3.5.37, 3.6.18 and 3.7.5. Among releases after 3.5.33, "
       "3.6.14 and 3.7.1, the only changes that depend on the patch number in Orrery are the "
       "directory fsync fixes.\n"

@@ -91,7 +91,7 @@ class StagedTrouble {
 // -- stages that runs with and without a remedy share
 
 void begin_without_pre_vote(StagedTrouble& run) {
-  run.begin(run.pick({"--pre-vote=false", "--as v3.4.23"}));
+  run.begin(run.pick({"--pre-vote=false", "--as v3.4"}));
   run.topic = "leader";
 }
 

@@ -34,7 +34,7 @@ void enter_remedy(ExplainedRun& run, const Remedy& remedy) {
 }
 
 TEST(Remedies, PreVoteKeepsAReturningFollowerFromDeposingTheLeader) {
-  ExplainedRun run(kReturningFollower, "--as v3.4.23");
+  ExplainedRun run(kReturningFollower, "--as v3.4");
   const WhyAnswer answer = run.why("leader");
   const Remedy remedy = remedy_named(answer, "pre-vote");
   const sim::Timeline shown =
@@ -50,7 +50,7 @@ TEST(Remedies, PreVoteKeepsAReturningFollowerFromDeposingTheLeader) {
 }
 
 TEST(Remedies, ALongerElectionTimeoutOutlastsASlowDiskAndPreVoteDoesNot) {
-  ExplainedRun run("disk n1 slow 2500ms\nput a 1 --endpoints=n1 &\nrun 6s", "--as v3.4.23");
+  ExplainedRun run("disk n1 slow 2500ms\nput a 1 --endpoints=n1 &\nrun 6s", "--as v3.4");
   const WhyAnswer answer = run.why("leader");
 
   EXPECT_EQ(remedy_named(answer, "pre-vote").verdict, Remedy::Verdict::NoHelp);
@@ -176,7 +176,7 @@ TEST(Remedies, TheProgressIntervalFitsTheQuietTime) {
 TEST(Remedies, OneThatMakesAWriteFailSaysSo) {
   const ExplainedRun run(
       "put a 1\ndisk n1 slow 6s\nput a 2 --via n2 &\nrun 3s\nput a 3 --via n2\nrun 15s",
-      "--as v3.4.23");
+      "--as v3.4");
   const WhyAnswer answer = run.why("leader");
   const Remedy remedy = remedy_named(answer, "election-timeout");
 
@@ -249,7 +249,7 @@ TEST(Remedies, AReleaseWithoutTheFlagGetsAnActionInstead) {
   ExplainedRun run(
       "run 6s\nmember add n4 --peer-urls=http://n4:2380 --learner\nrun 6s\n"
       "member add n5 --peer-urls=http://n5:2380 --learner",
-      "--as v3.4.23");
+      "--as v3.4");
   const WhyAnswer answer = run.why("request");
 
   EXPECT_THAT(to_text(answer),

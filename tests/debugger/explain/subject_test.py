@@ -17,7 +17,7 @@ START = "cluster 3 ; settle election ; expect leader == n3"
 BATCH = "cluster 3 ; settle ; put a 1 & ; put b 2 --endpoints=n2 & ; put c 3 --endpoints=n3 & ; put d 4 --endpoints=n2 & ; settle"
 NO_QUORUM = f"{START} ; watch k --name w1 --endpoints=n1 ; crash n3 ; crash n2 ; run 10s ; restart n2 ; restart n3 ; run 5s"
 FIGURE_8 = (
-    "cluster 5 --seed 1 --as v3.6.0 ; until leader != none within 10s ; continue within 10s ; partition n2 n3 | n1 n4 n5"
+    "cluster 5 --seed 1 --as v3.6 ; until leader != none within 10s ; continue within 10s ; partition n2 n3 | n1 n4 n5"
     " ; put hello v2 --endpoints=n3 & ; until leader != none and leader.term > 2 within 10s ; heal ; partition n5 | n1 n2 n3 n4"
     " ; until leader != none and leader.term > 3 within 10s ; heal n5 ; partition n3 n4 | n1 n2 n5"
     " ; until leader != none and leader.term > 4 within 10s ; expect count(m.log_term(7) == 2) == 3 ; heal"

@@ -96,7 +96,7 @@ TEST_F(ScriptRelativePaths, TheIncludeCommandRunsNestedScriptsAndReportsCyclesAn
 
 TEST_F(ScriptRelativePaths, ARunSavedAsAScriptKeepsItsReleaseBugsAndFlags) {
   for (const std::string line :
-       {"cluster 3 --as v3.5.16 --exact --bug watch_accepts_rev_minus_one --pre-vote=false "
+       {"cluster 3 --as v3.5.16 --bug watch_accepts_rev_minus_one --pre-vote=false "
         "--heartbeat-interval 50 --auto-compaction-retention 1 --feature-gates "
         "CompactHashCheck=true",
         "cluster 3 --preset mixed-3.2-3.3 --snapshot-count 5 --compact-hash-check-time 3s"}) {

@@ -82,7 +82,7 @@ TEST(BugWalkthroughs, WithTheTombstoneBugOnALostDeleteEventIsReproducedExplained
 void leave_directories(const QString& folder) {
   testing::application();
   Session session;
-  for (const char* line : {"cluster 3 --as v3.4.3 --bug auth_ops_skip_ci_save --seed 2",
+  for (const char* line : {"cluster 3 --as v3.4 --bug auth_ops_skip_ci_save --seed 2",
                            "until leader != none within 5s",
                            "settle",
                            "put a 1",

@@ -195,7 +195,7 @@ class Typist {
 
 TEST(LabFaultsByKeyboard, APartitionAndACrashMadeByKeyboardLoseNoAcknowledgedWrite) {
   Typist typist;
-  typist.type(u"cluster 3 --seed 1 --as v3.6.0"_s);
+  typist.type(u"cluster 3 --seed 1 --as v3.6"_s);
   typist.type(u"until leader != none within 5s"_s);
   typist.type(u"put account alice"_s);
   typist.type(u"settle"_s);

@@ -220,7 +220,7 @@ TEST_F(Newcomer, ALeadersVoteCountIsHiddenOnceAnotherMemberCampaigns) {
         std::ranges::find_if(items, [](const Item& item) { return item.name.starts_with("n1, "); });
     return at == items.end() ? std::string() : at->name;
   };
-  type({"cluster 3 --seed 1 --as v3.4.23", "campaign n1", "until leader == n1 within 1s"});
+  type({"cluster 3 --seed 1 --as v3.4", "campaign n1", "until leader == n1 within 1s"});
   EXPECT_NE(leader().find("2 of 3 votes"), std::string::npos) << leader();
   type({"campaign n3"});
   EXPECT_EQ(leader().find(" votes"), std::string::npos) << leader();

@@ -71,7 +71,7 @@ TEST_F(DrawnChanges, OverwrittenEntriesAreGhostsForTheirCommandOrTheirHeadline) 
 
 TEST_F(DrawnChanges, EntriesOfTheSameIndexAndTermShowTheirOwnContents) {
   run_.run(
-      "cluster 2 --as v3.6.0 --bug force_new_cluster_ignores_applied\n"
+      "cluster 2 --as v3.6 --bug force_new_cluster_ignores_applied\n"
       "until leader != none within 5s\nrun 200ms\nput k 1\nrun 200ms\ncrash n2\ncrash n1\n"
       "restart n1 --force-new-cluster\nrun 3s");
   const Picture logs = run_.draw("raft-logs", {1400, 400});

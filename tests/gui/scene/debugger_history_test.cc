@@ -223,7 +223,7 @@ TEST_F(DebuggerHistory, OnlyTheLastWriteOfALongCommandIsTinted) {
 }
 
 TEST_F(DebuggerHistory, AnElectionDuringARequestKeepsItsMarkOnTheTimeline) {
-  run("cluster 3 --seed 1 --as v3.6.0\nrun 200ms\ncampaign n3\nput hello world1\nsettle");
+  run("cluster 3 --seed 1 --as v3.6\nrun 200ms\ncampaign n3\nput hello world1\nsettle");
   const std::string timeline = timeline_picture().text_twin();
   EXPECT_TRUE(script::has(timeline, "n3 becomes leader of term 2")) << timeline;
 }
@@ -293,7 +293,7 @@ TEST_F(DebuggerHistory, TheLogViewHidesCommitAndApplyStateDuringAQuizOnTheCommit
 }
 
 TEST_F(DebuggerHistory, ALongerRingMeansMoreTimeUntilTheElectionTimeout) {
-  run("cluster 3 --seed 1 --as v3.4.23\nrun 200ms\ncampaign n1\ncampaign n2\ncampaign n3\nrun "
+  run("cluster 3 --seed 1 --as v3.4\nrun 200ms\ncampaign n1\ncampaign n2\ncampaign n3\nrun "
       "50ms");
   const std::vector<ShownMember> members = shown_members(world());
   const auto ticks_left = [&](const ShownMember& member) {

@@ -194,7 +194,7 @@ TEST(Shells, ASmallRevisionsViewCountsTheKeysThatItLeavesOutDuringACompaction) {
 TEST(Shells, WithTheAuthRevisionBugOnTheViewsShowARefusedEntryAndADivergedMember) {
   TestConsole console;
   console.run(
-      "cluster 3 --as v3.4.3 --bug auth_ops_skip_ci_save --seed 2\n"
+      "cluster 3 --as v3.4 --bug auth_ops_skip_ci_save --seed 2\n"
       "until leader != none within 5s\nsettle\nrole add root\nuser add root:pw\n"
       "user grant-role root root\nrole add r1\nauth enable\nput b 1 --user root:pw\n"
       "role grant-permission r1 readwrite a --user root:pw\nsettle\nrun 200ms\n"

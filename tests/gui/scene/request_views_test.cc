@@ -263,7 +263,7 @@ TEST_F(RequestPanels, LeasesShowTheirTimeKeysRenewalsAndEnd) {
 }
 
 TEST_F(RequestPanels, AStaleReadIsMarkedAndTheWriteThatItMissedIsNot) {
-  act("cluster 3 --as v3.4.23 --bug readindex_before_term_commit --seed 2\n"
+  act("cluster 3 --as v3.4 --bug readindex_before_term_commit --seed 2\n"
       "until leader != none within 5s\nsettle\nput x old\nsettle\npartition n3\n"
       "put x new --endpoints=n1\ncrash n1\nheal\nhold n2->n3 MsgApp\ncampaign n2 --alone\n"
       "until leader == n2 within 5s");

@@ -253,7 +253,7 @@ TEST_F(WhyInTheWindow, TheHeadlinesButtonIgnoresTheSelection) {
 
 TEST_F(WhyInTheWindow, ARemedyOpensSideBySideStaysThereAndBecomesABranch) {
   on_.explore();
-  for (const char* line : {"cluster 3 --as v3.4.23", "until leader == n3 within 5s", "put a 1",
+  for (const char* line : {"cluster 3 --as v3.4", "until leader == n3 within 5s", "put a 1",
                            "partition n1", "run 6s", "heal", "run 3s"})
     on_.type(line);
   why().apply("why words leader");

@@ -326,7 +326,7 @@ TEST_F(SavedView, TheAnswerItsLinkAndWhatIfAreReopened) {
 }
 
 TEST_F(SavedView, ATypedQuestionAndItsRemedyAreReopened) {
-  on_.type("cluster 3 --as v3.4.23|until leader == n3|put a 1|partition n1|run 6s|heal|run 3s");
+  on_.type("cluster 3 --as v3.4|until leader == n3|put a 1|partition n1|run 6s|heal|run 3s");
   click("why words why did we lose the leader");
   ASSERT_FALSE(on_.explainer().model().answer.remedies.empty());
   click("why remedy 1");

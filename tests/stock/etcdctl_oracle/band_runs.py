@@ -39,7 +39,7 @@ class Scenario:
 
     def preamble(self) -> list[str]:
         """Returns the console's lines before `lines`."""
-        lines = [f"cluster {self.size} --as v3.6.4 --exact --seed {self.seed}", "settle election"]
+        lines = [f"cluster {self.size} --as v3.6.4 --seed {self.seed}", "settle election"]
         lines += [f"move-leader {LEADER}"] if self.size > 1 else []
         return [*lines, "run 1s", *self.setup, "run 20ms"]
 

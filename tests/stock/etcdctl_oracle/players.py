@@ -61,7 +61,7 @@ def console_lines(step: Step) -> list[str]:
 
 def console_script(session: Session, redirection: str = "") -> str:
     """Returns the console's input."""
-    lines = [f"cluster 3 --as v{session.release} --exact", "settle election", f'expect leader == "{LEADER}"']
+    lines = [f"cluster 3 --as v{session.release}", "settle election", f'expect leader == "{LEADER}"']
     lines += [f"quietly {command}" for command in session.setup()]
     for block in session.blocks:
         lines += ['echo "#block"', *(line for step in block for line in console_lines(step))]

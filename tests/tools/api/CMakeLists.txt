@@ -13,3 +13,10 @@ orrery_check(Control.PytestExample sh -c [["$0" -c 'import etcd3' || exit 77; ex
   ${pytest} ${PROJECT_SOURCE_DIR}/docs/examples/testing/python)
 set_tests_properties(Control.Protocol Control.PytestExample PROPERTIES
   LABELS "api;short" ENVIRONMENT ORRERY=$<TARGET_FILE:orrery>)
+
+add_executable(play_with_api play_lines_main.cc)
+target_link_libraries(play_with_api PRIVATE orrery_warnings Orrery::cluster)
+add_dependencies(api_test play_with_api)
+orrery_check(OneMeaning.EveryWayIn ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/one_meaning_test.py)
+set_tests_properties(OneMeaning.EveryWayIn PROPERTIES
+  LABELS api ENVIRONMENT "ORRERY=$<TARGET_FILE:orrery>;ORRERY_API_PLAYER=$<TARGET_FILE:play_with_api>")

@@ -145,10 +145,9 @@ def test_ports_follow_the_members_before_the_reply(server):
     assert server.call(old, "kv/put", {"key": encoded("k")})["header"]["revision"] == "2"
 
 
-@pytest.mark.parametrize("wait", ["settle quorum", "settle election"])
-def test_the_reply_names_a_leader_of_the_majority_after_a_partition(server, wait):
+def test_the_reply_names_a_leader_of_the_majority_after_a_partition(server):
     isolated = server.run("settle")["leader"]
-    leader = server.run(f"partition leader\n{wait}")["leader"]
+    leader = server.run("partition leader\nsettle quorum")["leader"]
     assert leader != isolated
     assert server.call(leader, "kv/put", {"key": encoded("k")})["header"]["revision"] == "2"
 

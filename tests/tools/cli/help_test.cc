@@ -65,7 +65,8 @@ const std::vector<HelpRow> kHelp{
      "FILE --data-dir --name --initial-cluster --initial-advertise-peer-urls "
      "--initial-cluster-token --as --skip-hash-check"},
     {"serve",
-     "--as --members --seed --listen-client-port --listen-host --listen-any --metrics-port "
+     "--as --preset --members --seed --listen-client-port --listen-host --listen-any "
+     "--metrics-port "
      "--cert-file --key-file --trusted-ca-file --client-cert-auth --client-crl-file "
      "--cipher-suites --auth-token --max-concurrent-streams --grpc-keepalive-min-time "
      "--grpc-keepalive-interval --grpc-keepalive-timeout --paused --console --control "

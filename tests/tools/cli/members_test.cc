@@ -61,7 +61,7 @@ TEST(OpenMembers, SoundDirectoriesResumeAsTheirOriginalCluster) {
 // Each member of 3.4 hashes a password with a salt of its own.
 TEST(OpenMembers, UsersThatDifferOnlyInPasswordSaltAreEqual) {
   const Directories found("users",
-                          text("cluster 3 --as v3.4.23\nuntil leader != none within 5s\nput a 1\n"
+                          text("cluster 3 --as v3.4\nuntil leader != none within 5s\nput a 1\n"
                                "user add root:pw\nput b 2\nsettle\nrun 300ms\n{}",
                                kEjectAll));
 

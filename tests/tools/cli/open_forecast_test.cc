@@ -400,7 +400,7 @@ TEST_F(OpenForecast, AStoreOf34ThatIsAheadOfItsAppliedIndexHasNotDiverged) {
     fs::remove_all(at(""));
     fs::create_directories(at(""));
     found_.eject(
-        text("cluster 3 --as v3.4.23\nsettle election\nrepeat 5 put a% 1\nrun 1s\ncrash n2\n"
+        text("cluster 3 --as v3.4\nsettle election\nrepeat 5 put a% 1\nrun 1s\ncrash n2\n"
              "eject n2 @/n2\nrestart n2\nsettle election\nrepeat 10 put b% 1\n{}\nrun 1s\n"
              "crash n1 keep all\ncrash n3 keep all\ntruncate n1 wal by 300\n"
              "eject n1 @/n1\neject n3 @/n3\n",

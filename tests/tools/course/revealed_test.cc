@@ -14,7 +14,7 @@ namespace orrery::course {
 namespace {
 
 constexpr std::string_view kWorld =
-    "cluster 3 --seed {} --as v3.6.0\nquietly run 200ms\nquietly campaign n1\nquietly settle\n";
+    "cluster 3 --seed {} --as v3.6\nquietly run 200ms\nquietly campaign n1\nquietly settle\n";
 
 std::string world(int seed = 1) {
   std::string out(kWorld);
@@ -153,7 +153,7 @@ TEST_F(RevealedQuestions, TheBlameCommandAsksForTheStepThatMadeALostWriteInevita
 
 TEST_F(RevealedQuestions, EachCrashKindOfASweepIsGradedSeparately) {
   const std::string script =
-      "cluster 1 --seed 1 --as v3.6.0\nsettle\nput a 1\n"
+      "cluster 1 --seed 1 --as v3.6\nsettle\nput a 1\n"
       "task When is a lost?\nsweep n1.exists(\"a\")\n";
   const auto questions = questions_of(script);
   ASSERT_EQ(questions.size(), 1U);

@@ -391,7 +391,7 @@ TEST_P(AgainstUpstreamRelease, EveryMethodAnswersEveryKindOfCallerAsUpstreamEtcd
   const upstream::Upstream upstream(options);
   ASSERT_TRUE(upstream.healthy()) << upstream.log();
   GrpcClient stock_caller(text("127.0.0.1:{}", upstream.client_port()));
-  const Serving serving(text("--as v{} --listen-client-port 0", release));
+  const Serving serving(text("--preset v{} --listen-client-port 0", release));
   GrpcClient our_caller(serving.endpoints());
 
   auto theirs = ask_all(over_grpc(stock_caller), Rows::All);

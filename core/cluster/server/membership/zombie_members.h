@@ -21,7 +21,7 @@ void repair_learner_records(Context& context);
 // The same for one member, whose promotion is being replayed.
 void repair_learner_record(Context& context, NodeId id);
 // Reports whether the member does both when it starts, as 3.6.0 and later do.
-//   differs: without --exact, a simulated 3.6 member does not repair learner records (etcd #19557) when it starts,
+//   differs: without a patch number, a 3.6 member does not repair learner records (etcd #19557) when it starts,
 //            like 3.6's first release candidates, so that the museum can show that bug.
 bool repairs_learners_at_start(const Context& context);
 

@@ -13,13 +13,14 @@
 #include "base/text.h"
 #include "script/console/etcdctl_plan.h"
 #include "script/console/member_references.h"
+#include "script/console/runs/earlier_meaning.h"
 #include "script/console/shell/shell_command_translation.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/as_etcdctl.h"
+#include "script/console/syntax/misplaced_flags.h"
 #include "script/console/syntax/parser.h"
 #include "server/membership/membership.h"
 #include "server/membership/peer_urls.h"
-#include "sim/client/old_client.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -156,7 +157,7 @@ bool asks_for_leader(const rpc::Request& request) {
   return maintenance != nullptr && holds_alternative<rpc::MoveLeaderRequest>(*maintenance);
 }
 
-// A script's `move-leader` is spared etcdctl's search for the leader.
+// The member that `move-leader` ends up asking.
 std::uint32_t leader_among(const sim::World& world, const Endpoints& endpoints) {
   const std::uint32_t leader = sim::leader_number(world);
   const bool listed = std::ranges::find(endpoints, leader) != endpoints.end();
@@ -303,10 +304,10 @@ Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::Wor
 }
 
 // The command line without the parts that say how to submit the request.
-std::string line_of(PlainCommand typed) {
+std::string line_of(PlainCommand typed, const sim::World& world) {
   typed.arguments.leave_out("--client");
   typed.arguments.leave_out("--background");
-  return to_text(typed);
+  return to_text(without_implied_flags(std::move(typed), world.config().settings.model()));
 }
 
 Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
@@ -316,7 +317,7 @@ Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
         if constexpr (requires { one.line; }) {
           const auto client = complete(one, typed, world);
           if (!client) return fail(client.error());
-          one.line = line_of(std::move(typed));
+          one.line = line_of(std::move(typed), world);
           return sim::Submit{.client = *client, .command = std::move(command)};
         }
         return fail(Errc::Unsupported,
@@ -329,11 +330,7 @@ Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
 Result<sim::Submit> submitted(const PlainCommand& plain, const sim::World& world) {
   auto typed = resolved(plain, world);
   if (!typed) return fail(typed.error());
-  // The lines of an old lab record had no such meaning.
-  const std::uint32_t model = world.config().settings.model();
-  const bool is_new_mark = model <= client::legacy::kLastModel && typed->row->name == "txn" &&
-                           !differs_as_etcdctl(*typed->row, typed->arguments);
-  if (server::clients_ignore_silence(model) || is_new_mark) typed->arguments.leave_out(kAsEtcdctl);
+  typed = with_implied_flags(std::move(*typed), world.config().settings.model());
   auto command = typed->row->begin(typed->arguments);
   if (!command) return fail(command.error());
   return completed(std::move(*command), std::move(*typed), world);
@@ -369,6 +366,9 @@ Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& wor
   if (!is_submission(body))
     return fail(Errc::InvalidArgument, "expected a client command, such as put or get");
   PlainCommand typed = get<PlainCommand>(body);
+  if (const auto fits = refuse_misplaced_flags(typed);
+      !fits && !has_earlier_meaning(world.config()))
+    return fail(fits.error());
   name_announced_endpoints(typed.arguments, world);
   return submitted(typed, world);
 }

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "script/console/runs/earlier_meaning.h"
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/command_table.h"
 #include "script/etcdctl/formats.h"
@@ -44,7 +45,9 @@ std::optional<Printed> refusal_by_etcdctl(const PlainCommand& typed,
                                           const sim::World& world) {
   constexpr int kInterrupted = 5;
   constexpr int kWrongUse = 128;
-  const Arguments& arguments = typed.arguments;
+  const Arguments arguments = has_earlier_meaning(world.config())
+                                  ? typed.arguments
+                                  : with_implied_flags(typed, server::kServerModel).arguments;
   if (!arguments.has(kAsEtcdctl)) return std::nullopt;
   const std::string_view name = typed.row->name;
   if (name == "role") return refused(permission_range_error(arguments), kWrongUse);
@@ -64,7 +67,8 @@ EtcdctlVersion etcdctl_version_of(const sim::World& world) {
   const sim::WorldConfig& config = world.config();
   if (config.version == server::Version::V3_4) return EtcdctlVersion::V3_4;
   if (config.version == server::Version::V3_5) return EtcdctlVersion::V3_5;
-  return config.patch ? EtcdctlVersion::V3_6 : EtcdctlVersion::Common;
+  return has_earlier_meaning(config) && !config.patch ? EtcdctlVersion::Common
+                                                      : EtcdctlVersion::V3_6;
 }
 
 // from: etcd etcdctl/ctlv3/command/printer_fields.go (EndpointStatus)

@@ -1,6 +1,4 @@
 // Chooses the etcdctl that goes with a cluster, and plans a call as that etcdctl would make it.
-//   differs: without --exact, a 3.6 or 3.7 cluster gets etcdctl 3.4's logic and tables, so that programs that read the
-//            console's output keep working. With --exact it gets etcdctl 3.6's.
 //   differs: etcdctl sets no deadline for `txn`, `user`, `role`, `auth`, `lease list`, `lease timetolive` and
 //            `lease keep-alive --once`, and can wait for ever. The console must return, so it ends the first and the
 //            last after 16 seconds and the others after five, or after --command-timeout, with "context deadline
@@ -23,7 +21,7 @@ client::EtcdctlVersion etcdctl_version_of(const sim::World& world);
 void choose_etcdctl(client::PrintStyle& style, const sim::World& world);
 // requires: the call has its request, endpoints and style
 void plan_as_etcdctl(client::BeginCall& call, const sim::World& world);
-// Returns what etcdctl prints in place of sending this command, if it refuses arguments that a plain command may have.
+// Returns what etcdctl prints in place of sending this command, if it refuses arguments that the parser accepts.
 std::optional<Printed> refusal_by_etcdctl(const PlainCommand& typed,
                                           const client::ClientCommand& command,
                                           const sim::World& world);

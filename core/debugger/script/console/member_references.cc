@@ -33,7 +33,7 @@ Result<std::string> member_named_by(std::string_view reference, const sim::World
   if (name != nullptr && name->empty()) {
     return fail(Errc::InvalidState,
                 text("{} refers to no member at this step; if the cluster has no "
-                     "leader yet, run `settle election` to wait for one",
+                     "leader yet, run `settle` to wait for one",
                      reference));
   }
   if (name != nullptr && member_number(world, *name) != 0) return *name;

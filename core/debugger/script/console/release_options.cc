@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "compat/legacy/legacy_model.h"
 #include "compat/safety_rule_table.h"
+#include "script/console/runs/earlier_meaning.h"
 #include "script/language/text/scanner.h"
 #include "server/startup/server_flags.h"
 #include "sim/external_node/go_raft.h"
@@ -27,25 +29,13 @@ Result<NamedRelease> release_named(const std::string& release, const std::string
         text("--preset {} selects etcd {}, but --as selects {}; use only one of the two options",
              preset, server::to_text(named.release.line), release));
   }
-  if (!preset.empty()) return NamedRelease{.release = named.release, .notice = {}};
+  if (!preset.empty()) {
+    return server::find_release(preset).value_or(
+        NamedRelease{.release = named.release, .notice = {}});
+  }
   const auto version = server::fitting_version(requested_bugs);
   if (!version) return fail(version.error());
   return NamedRelease{.release = {.line = *version}, .notice = {}};
-}
-
-// Reduces a release to its minor version, when the exact one was not requested.
-NamedRelease whole_line(NamedRelease named, bool is_preset) {
-  const server::Release line{.line = named.release.line, .patch = {}};
-  const server::Release modeled{.line = line.line, .patch = server::modeled_patch(line.line)};
-  // With --as, "v3.6.0" commonly means the minor version.
-  const bool is_line = !named.release.patch || (named.release.patch == 0 && !is_preset);
-  if (!is_line && named.notice.empty() && named.release.patch != modeled.patch) {
-    named.notice = text("{} is simulated as {}{}; add --exact to simulate that patch release",
-                        server::word_of(named.release), server::release_of(modeled),
-                        is_preset ? " with the preset's bugs" : "");
-  }
-  named.release = line;
-  return named;
 }
 
 // Members start with different bugs only in the mixed preset, to which --bug may have added some.
@@ -64,10 +54,31 @@ std::string bug_flags(const std::vector<BugSet>& members) {
 
 }  // namespace
 
+ExactFlag exact_flag_in(const Arguments& arguments) {
+  if (!arguments.has("--exact")) return ExactFlag::Absent;
+  return arguments.is_on("--exact") ? ExactFlag::On : ExactFlag::Off;
+}
+
+bool is_exact(ExactFlag flag, std::uint32_t model) {
+  return flag == ExactFlag::Absent ? !has_earlier_meaning(model) : flag == ExactFlag::On;
+}
+
+std::string bugs_off_notice(const sim::WorldConfig& config) {
+  BugSet off = server::known_bugs_of(config.release());
+  for (const BugSet& own : config.bugs) {
+    for (const server::Bug bug : own.list()) off.remove(bug);
+  }
+  if (off.empty()) return {};
+  const std::size_t count = off.list().size();
+  return text("{0} of {1} {2} switched off; `--preset {1}` has all of its known bugs on",
+              count_text(count, "known bug"), server::word_of(config.release()),
+              count == 1 ? "is" : "are");
+}
+
 std::string cluster_line(const sim::WorldConfig& config) {
-  std::string out = text("cluster {} --seed {} --as {}.{}", config.members, config.seed,
-                         server::to_text(config.version), config.patch.value_or(0));
-  if (config.patch) out += " --exact";
+  std::string out = text("cluster {} --seed {} --as {}", config.members, config.seed,
+                         server::word_of(config.release()));
+  if (config.patch && has_earlier_meaning(config)) out += " --exact";
   out += bug_flags(config.bugs);
   if (!config.omitted_rules.empty()) {
     out += " --without " + server::omitted_rules_text(config.omitted_rules);
@@ -87,7 +98,15 @@ Result<ReleaseOptions> binaries_of(const std::string& release, const std::string
   if (!requested_bugs) return fail(requested_bugs.error());
   auto found = release_named(release, preset, *named, *requested_bugs);
   if (!found) return fail(found.error());
-  if (!exact) found = whole_line(std::move(*found), preset.starts_with('v'));
+  if (!exact) found->release.patch.reset();
+  const bool has_two_patches =
+      found->release.patch && named->release.patch && found->release != named->release;
+  if (has_two_patches && !has_earlier_meaning(model)) {
+    return fail(
+        Errc::InvalidArgument,
+        text("--preset {} and --as {} name different releases; use only one of the two options",
+             preset, release));
+  }
   ReleaseOptions out{.release = found->release, .bugs = {}, .notice = std::move(found->notice)};
   for (BugSet& one : named->members) {
     one = server::known_to_model(one, out.release.line, model);

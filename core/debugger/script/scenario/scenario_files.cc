@@ -5,6 +5,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/release_options.h"
+#include "script/console/runs/earlier_meaning.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/language/text/scanner.h"
 #include "script/scenario/exact_replay.h"
@@ -149,7 +150,9 @@ Result<std::vector<std::string>> EditableScenario::script_lines(const script::In
   }
   if (!lines) return lines.error().code == Errc::Budget ? canceled() : fail(lines.error());
   std::vector<std::string> out;
-  for (const UserLine& line : *lines) out.push_back(checked_text(line.text));
+  const bool is_old = script::has_earlier_meaning(timeline.config());
+  for (const UserLine& line : *lines)
+    out.push_back(checked_text(is_old ? script::with_earlier_defaults(line.text) : line.text));
   auto whole = with_expected_output(std::move(out), refusal_.empty(), progress);
   return whole ? whole : canceled();
 }

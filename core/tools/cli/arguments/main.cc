@@ -304,8 +304,7 @@ void add_fuzzed_cluster_options(CLI::App* command, fuzz::FuzzOptions& world) {
   command->add_option("--preset", world.preset,
                       "Simulate this etcd release, such as v3.5.0, including the bugs that `orrery "
                       "bugs` lists for it");
-  command->add_option("--as", world.release,
-                      "Simulate this etcd release with its bug switches off");
+  command->add_option("--as", world.release, "Simulate this etcd release with its known bugs off");
   command->add_option("--members", world.members,
                       "Number of members (default: varies randomly from 1 to 5)");
   command->add_option("--program", world.program,

@@ -38,7 +38,13 @@ void add_serve_tls_options(CLI::App* command, net::TlsOptions& tls) {
 void add_serve(ProgramCommands& all) {
   const auto [command, options] =
       all.add("serve", serve, "Serve a simulated cluster to etcdctl and other etcd clients");
-  command->add_option("--as", options.as, "etcd release to simulate, such as v3.4.23");
+  auto* as = command->add_option(
+      "--as", options.as, "etcd release to simulate, such as v3.4.23, with its known bugs off");
+  command
+      ->add_option("--preset", options.as,
+                   "etcd release to simulate with its known bugs on, some of which damage data")
+      ->each([has_bugs = &options.has_bugs](const std::string&) { *has_bugs = true; })
+      ->excludes(as);
   command->add_option("--members", options.members,
                       "Number of members, each with its own endpoint");
   command->add_option("--seed", options.seed,

@@ -164,7 +164,7 @@ void announce_uncached(const ConfirmPlan& plan, const std::vector<BinaryChoice>&
   }
 }
 
-// Without --exact, the etcd under test replaces any patch release of its minor version.
+// With --exact=false, the etcd under test replaces any patch release of its minor version.
 void announce_replaced_releases(const ConfirmPlan& plan, const EtcdBinary& tested,
                                 const std::vector<MemberCommand>& commands) {
   for (const real::Step& step : plan.steps) {
@@ -172,8 +172,8 @@ void announce_replaced_releases(const ConfirmPlan& plan, const EtcdBinary& teste
     if (start == nullptr || commands.at(start->start).argv.front() != tested.path) continue;
     const std::string named = version_of(plan.starts.at(start->start));
     if (named == tested.version || step.text.find(named) == std::string::npos) continue;
-    err(text("orrery: line {} runs {}, the etcd under test; add --exact to run {}\n", step.line,
-             tested.version, named));
+    err(text("orrery: line {} runs {}, the etcd under test; remove --exact=false to run {}\n",
+             step.line, tested.version, named));
   }
 }
 

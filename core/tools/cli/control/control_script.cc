@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "script/console/play_lines.h"
 #include "script/console/syntax/parser.h"
-#include "sim/invariants/quiescence_check.h"
 
 namespace orrery::cli {
 
@@ -72,19 +71,6 @@ Result<script::Script> control_script_of(std::string_view lines) {
   return script;
 }
 
-// A test connects to the leader that the reply names, so after a final `settle election` that must not be an isolated
-// member. The request's own commands have run by then, and real time would bring the same election a moment later.
-void await_usable_leader(script::Interpreter& ahead, const script::Script& script) {
-  const std::vector<script::Command>& commands = script.blocks.back().commands;
-  const script::Arguments* settle =
-      commands.empty() ? nullptr : script::arguments_of(commands.back().body, "settle");
-  if (settle == nullptr || !settle->has("election")) return;
-  if (invariants::has_leader_with_quorum(ahead.world()) || !invariants::may_elect(ahead.world()))
-    return;
-  const auto wait = script::parse_command_text("request", "settle quorum");
-  if (wait) (void)ahead.execute(*wait);
-}
-
 script::Outcome refused_with(Error error) {
   script::Outcome out;
   out.error = std::move(error);
@@ -105,7 +91,6 @@ script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live
   script::Outcome outcome;
   try {
     outcome = script::play_lines(ahead, *script);
-    if (!outcome.error) await_usable_leader(ahead, *script);
     check(ahead.timelines() == 0 && ahead.world().config() == live.world().config(),
           "the lines continue the live run");
   } catch (const ContractViolation& violation) {

@@ -208,12 +208,13 @@ int try_faults(const FuzzCommand& command, const sim::WorldConfig& config,
   return checked > 0 && unchecked == 0 ? kHolds : kInconclusive;
 }
 
-// Adds the bugs of --bug and --preset to those of the release, and chooses a minor version that can have them.
+// Switches on the bugs of --bug and --preset, and chooses a release that can have them.
 Result<void> add_requested_bugs(const fuzz::FuzzOptions& options, sim::WorldConfig& config) {
   if (options.bugs.empty() && options.preset.empty()) return {};
   const auto requested = fuzz::config_of(options, 1);
   if (!requested) return fail(requested.error());
   if (requested->version != config.version) config.patch = server::served_patch(requested->version);
+  if (requested->patch) config.patch = requested->patch;
   config.version = requested->version;
   config.bugs.resize(config.members);
   for (std::size_t i = 0; i < requested->bugs.size(); ++i)
@@ -228,7 +229,7 @@ int fuzz_with_client(const FuzzCommand& requested) {
   if (command.options.members == 0) command.options.members = 3;
   sim::WorldConfig config;
   config.members = command.options.members;
-  if (const auto set = etcd::set_release(command.options.release, config); !set)
+  if (const auto set = etcd::set_release(command.options.release, false, config); !set)
     return stopped(set.error());
   if (const auto added = add_requested_bugs(command.options, config); !added)
     return stopped(added.error());

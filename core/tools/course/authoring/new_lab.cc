@@ -29,7 +29,7 @@ Explain the idea here. The third hint names the commands, but not their argument
 constexpr std::string_view kScript =
     R"(# Why this lab matters, in one sentence.
 vary hello greeting motto
-cluster 3 --seed 1 --as v3.6.0
+cluster 3 --seed 1 --as v3.6
 quietly run 200ms
 quietly campaign n1
 quietly settle
@@ -60,7 +60,7 @@ right restart n1 ; put hello world1 --via=n2 ; run 5s
 wrong put hello world1 --via=n2 ; settle ; expect n1.status == down
 
 # Part 2
-cluster 3 --seed 1 --as v3.6.0
+cluster 3 --seed 1 --as v3.6
 quietly run 200ms
 quietly campaign n1
 quietly settle

@@ -250,7 +250,7 @@ constexpr std::string_view kPast = R"(cluster 1
 until leader != none within 5s
 put a 1
 mark begin
-watch a --rev=2 --name w1
+watch a --rev=2 --name w1 --require-leader=false
 settle
 put a 2
 settle
@@ -263,7 +263,7 @@ until leader != none within 5s
 repeat 1001 put a % &
 run 300ms
 mark begin
-watch a --rev=2 --name w1
+watch a --rev=2 --name w1 --require-leader=false
 run 200ms
 expect w1.revision == 1002
 )";
@@ -292,7 +292,7 @@ campaign n1
 until leader == n1 within 2s
 put a 1 --via n1
 settle
-watch a --rev=2 --endpoints=n3 --name w1
+watch a --rev=2 --endpoints=n3 --name w1 --require-leader=false
 run 200ms
 partition n1 n2 | n3
 repeat 20 put b % --via n1 &
@@ -311,7 +311,7 @@ run 50ms
 campaign n1
 until leader == n1 within 2s
 settle
-watch a --rev=100 --endpoints=n3 --name w1
+watch a --rev=100 --endpoints=n3 --name w1 --require-leader=false
 partition n1 n2 | n3
 repeat 20 put b % --via n1 &
 run 50ms

@@ -161,7 +161,7 @@ expect all id in n2.leases: n2.ttl(id) == 10
 
 // The first checkpoint is written after five minutes.
 constexpr std::string_view kCheckpoint =
-    R"(cluster 1 --as v3.6.0 --experimental-enable-lease-checkpoint --heartbeat-interval 1s --election-timeout 5s
+    R"(cluster 1 --as v3.6 --experimental-enable-lease-checkpoint --heartbeat-interval 1s --election-timeout 5s
 until leader != none within 15s
 lease grant 400
 run 305s

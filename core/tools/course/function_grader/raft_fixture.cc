@@ -54,7 +54,7 @@ std::string text_of(const Terms& terms) {
 }
 
 std::string led_by_n1(std::string_view lines) {
-  return R"(cluster 3 --as v3.4.23 --election-timeout 500ms
+  return R"(cluster 3 --as v3.4 --election-timeout 500ms
 run 50ms
 campaign n1
 until leader == n1 within 1s

@@ -169,7 +169,7 @@ restart n1
 until leader != none within 5s
 settle
 run 200ms
-watch k1 --rev=7 --name late
+watch k1 --rev=7 --name late --require-leader=false
 run 1s
 expect late.revisions == [7]
 )";
@@ -189,7 +189,7 @@ release n1 compact
 until leader != none within 5s
 settle
 expect not n1.exists("k1")
-watch k1 --rev=7 --name late
+watch k1 --rev=7 --name late --require-leader=false
 put k1 again
 run 200ms
 expect late.revisions == [7, 8] and n1.create_revision("k1") == 8

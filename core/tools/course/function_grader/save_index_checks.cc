@@ -77,7 +77,7 @@ std::string harmless_entries() {
 
 // Restarts a member of etcd 3.4 after each request, as labs/museum/A2-replay-users.crank does.
 std::string restart_after_each(std::initializer_list<std::string_view> requests) {
-  std::string out = "cluster 1 --as v3.4.23\nuntil leader != none within 5s\n";
+  std::string out = "cluster 1 --as v3.4\nuntil leader != none within 5s\n";
   for (const std::string_view request : requests) {
     out += text(R"(mark begin
 {}
@@ -104,7 +104,7 @@ const std::string auth_switched_scenario =
     restart_after_each({"user add root:pw", "user grant-role root root", "auth enable",
                         "auth disable --user root:pw"});
 
-constexpr std::string_view kHarmlessEntries = R"(cluster 1 --as v3.4.23
+constexpr std::string_view kHarmlessEntries = R"(cluster 1 --as v3.4
 until leader != none within 5s
 put a 1
 mark begin
@@ -114,7 +114,7 @@ expect n1.consistent_on_disk == n1.applied - 1
 )";
 
 // labs/museum/A2-three-years.crank
-constexpr std::string_view kThreeYears = R"(cluster 3 --as v3.4.23 --seed 2
+constexpr std::string_view kThreeYears = R"(cluster 3 --as v3.4 --seed 2
 until leader != none within 5s
 settle
 put a 1
@@ -172,7 +172,7 @@ std::span<const GradedPoint> save_index_points() {
                   .says = "A member that restarts after auth changes stores the same writes as the "
                           "others",
                   .story = kThreeYears},
-      random_schedules({.release = "v3.4.23", .features = "crashes,roles,passwords,leases"}),
+      random_schedules({.release = "v3.4", .features = "crashes,roles,passwords,leases"}),
   };
   return checks;
 }

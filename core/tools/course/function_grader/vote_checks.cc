@@ -199,14 +199,14 @@ std::optional<Seen> second_vote(const sim::Timeline& run) {
   return std::nullopt;
 }
 
-constexpr std::string_view kElection = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
+constexpr std::string_view kElection = R"(cluster 3 --as v3.4 --election-timeout 500ms
 run 50ms
 campaign n1
 run 10ms
 expect n1.role == leader
 )";
 
-constexpr std::string_view kTwoCandidates = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
+constexpr std::string_view kTwoCandidates = R"(cluster 3 --as v3.4 --election-timeout 500ms
 run 50ms
 campaign n1
 campaign n2
@@ -254,7 +254,7 @@ run 10ms
 )");
 
 // n2 is asked twice, and its first answer is lost.
-constexpr std::string_view kLostAnswer = R"(cluster 3 --as v3.4.23 --election-timeout 500ms
+constexpr std::string_view kLostAnswer = R"(cluster 3 --as v3.4 --election-timeout 500ms
 run 50ms
 cut n1->n3
 hold n2->n1

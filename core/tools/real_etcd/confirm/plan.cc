@@ -1,6 +1,7 @@
 #include "real_etcd/confirm/plan.h"
 
 #include "base/text.h"
+#include "compat/release.h"
 #include "real_etcd/confirm/planner.h"
 #include "real_etcd/confirm/response_lines.h"
 #include "real_etcd/confirm/timed_faults.h"
@@ -10,7 +11,7 @@
 namespace orrery::cli {
 namespace {
 
-// A start with --exact runs the same release whichever binary is tested, so it keeps its bugs.
+// A start that names a patch release runs the same release whichever binary is tested, so it keeps its bugs.
 void remove_bugs(script::CommandBody& body) {
   if (auto* cluster = get_if<script::Cluster>(&body)) {
     if (cluster->preset.starts_with('v')) cluster->version = cluster->preset;
@@ -23,8 +24,9 @@ void remove_bugs(script::CommandBody& body) {
     return;
   }
   script::Arguments& arguments = get<script::PlainCommand>(body).arguments;
-  if (arguments.is_on("--exact")) return;
   const std::string preset = arguments.text("--preset");
+  const auto named = server::find_release(preset.empty() ? arguments.text("--as") : preset);
+  if (named && named->release.patch && arguments.text("--exact") != "false") return;
   if (preset.starts_with('v')) arguments.set("--as", preset);
   if (!preset.empty() || arguments.has("--bug")) arguments.set("--bug", "none");
   arguments.leave_out("--preset");

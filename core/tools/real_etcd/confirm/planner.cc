@@ -62,7 +62,12 @@ ConfirmPlan Planner::finish() {
     net::Lines& lines = plan_.model["watch " + name];
     const client::Watch* watch = script::find_watch(world(), name).watch;
     if (watch == nullptr) continue;
-    for (const rpc::WatchResponse& one : watch->responses) add_watch_response(lines, one);
+    for (const rpc::WatchResponse& one : watch->responses) {
+      add_watch_response(lines, one);
+      if (one.cancel_reason != wire_text(Errc::NoLeader)) continue;
+      plan_.approximated.push_back(
+          text("{} ends when its member has no leader, but the real watch stays open", name));
+    }
   }
   for (const std::string& name : sessions_) {
     const auto holds = script::WorldTerms(world())("holds", {script::Value(name)});

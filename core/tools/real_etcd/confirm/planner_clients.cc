@@ -72,8 +72,8 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
     return start_session(*program, submission->client, is_background);
   }
   if (const auto* watch = get_if<client::BeginWatch>(&command)) {
-    if (watch->window != 0 || watch->frame != 0 || watch->needs_leader || arguments.has("--slow")) {
-      approximate("the real watch has no --window, --frame, --slow or --require-leader");
+    if (watch->window != 0 || watch->frame != 0 || arguments.has("--slow")) {
+      approximate("the real watch has no --window, --frame or --slow");
     }
     watches_.insert(watch->name);
   } else if (const std::string name = watch_name_in(command);

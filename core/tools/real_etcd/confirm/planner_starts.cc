@@ -15,10 +15,10 @@ namespace orrery::cli {
 namespace {
 
 // The real release that the flags of `cluster` or `restart` stand for. Without a patch number, it is the one that the
-// model imitates. "v3.6.0" commonly means the minor version.
+// model imitates.
 server::Release real_release(server::Release modeled, const std::string& named) {
   const auto found = server::find_release(named);
-  if (!modeled.patch && found && found->release.patch.value_or(0) != 0) return found->release;
+  if (!modeled.patch && found && found->release.patch) return found->release;
   modeled.patch = modeled.patch.value_or(server::modeled_patch(modeled.line));
   return modeled;
 }

@@ -24,6 +24,7 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
       script::binaries_of(options.release, options.preset, options.bugs, config.members);
   if (!binaries) return fail(binaries.error());
   config.version = binaries->release.line;
+  config.patch = binaries->release.patch;
   config.bugs = std::move(binaries->bugs);
   auto omitted = server::parse_omitted_rules(options.without, config.members);
   if (!omitted) return fail(omitted.error());

@@ -136,7 +136,8 @@ std::string ScenarioGenerator::some_watch() {
 
 // It starts in the past, the present or the future, and occasionally at a revision that cannot exist.
 void ScenarioGenerator::watch() {
-  std::string line = "watch " + some_key();
+  // A watch that ended with its leader could not miss an event afterward.
+  std::string line = "watch " + some_key() + " --require-leader=false";
   if (chance(25)) line += " --from-key";
   line += one_of({"", "", "", " --rev=2", " --rev=2", " --rev=$rev", " --rev=$rev-1",
                   " --rev=$compacted", " --rev=$rev+3", " --rev=$rev+20", " --rev=-1"});
@@ -158,15 +159,15 @@ void ScenarioGenerator::nudge_watch() {
 void ScenarioGenerator::congest_watch() {
   const std::uint32_t member = target();
   ++watches_;
-  call(text("watch a --name=w{}{}{}", watches_, at(member), admin()));
+  call(text("watch a --require-leader=false --name=w{}{}{}", watches_, at(member), admin()));
   if (!command(text("hold n{} stream-send", member))) return;
   repeat(watch::kEventSlots + pick(4), "put a $value" + at(leader()) + admin());
   // The full channel also holds up what other watchers of the stream have to be told.
   const std::uint32_t congested = watches_;
   if (has(SwarmFeature::Compactions) && chance(50)) call("compact $rev-1" + at(leader()) + admin());
   if (chance(30)) return;
-  call(text("watch a --rev={} --with=w{} --name=w{}{}", one_of({"2", "2", "$rev"}), congested,
-            congested + 1, admin()));
+  call(text("watch a --rev={} --require-leader=false --with=w{} --name=w{}{}",
+            one_of({"2", "2", "$rev"}), congested, congested + 1, admin()));
   ++watches_;
   idle(millis(110));
 }

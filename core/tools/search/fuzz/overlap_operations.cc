@@ -54,7 +54,8 @@ void ScenarioGenerator::hold_catch_up() {
   const std::uint32_t member = target();
   call("put a $value" + at(leader()) + admin());
   ++watches_;
-  command(text("watch a --rev=$rev --name=w{}{}{}", watches_, at(member), admin()));
+  command(text("watch a --rev=$rev --require-leader=false --name=w{}{}{}", watches_, at(member),
+               admin()));
   const std::string lane = text("n{} sync-watchers", member);
   const WaitCondition point{.kind = WaitKind::Point,
                             .member = member,

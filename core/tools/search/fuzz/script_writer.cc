@@ -25,7 +25,7 @@ std::string short_cluster_line(const sim::WorldConfig& config) {
   };
   leave_out(" --seed 1");
   if (config.bugs.empty() && !config.patch) {
-    leave_out(text(" --as {}.0", server::to_text(sim::WorldConfig().version)));
+    leave_out(text(" --as {}", server::to_text(sim::WorldConfig().version)));
   }
   return line;
 }

@@ -307,7 +307,7 @@ void ScenarioGenerator::force_new_cluster() {
   // Leftovers may show only in the next release.
   const bool upgrades = world().config().version == server::Version::V3_5 && chance(60);
   command(crash_command(survivor));
-  command(text("restart n{}{}", survivor, upgrades ? " --as v3.6.0 --bug none" : ""));
+  command(text("restart n{}{}", survivor, upgrades ? " --as v3.6 --bug none" : ""));
   if (upgrades) idle(seconds(6));  // the cluster version follows
   wait({WaitKind::Settled}, seconds(8));
 }

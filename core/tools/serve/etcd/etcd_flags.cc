@@ -17,10 +17,20 @@ namespace {
 
 // Is it Orrery's own, or one that the release knows?
 bool is_own_or_of(std::string_view flag, const server::Release& release) {
-  constexpr std::array<std::string_view, 4> kOwn{"as", "members", "listen-any", "console"};
+  constexpr std::array<std::string_view, 5> kOwn{"as", "preset", "members", "listen-any",
+                                                 "console"};
   if (std::ranges::find(kOwn, flag) != kOwn.end()) return true;
   const EtcdFlag* row = find_flag_row(flag);
   return row != nullptr && is_known_to(*row, release.line) && server::has_flag(release, flag);
+}
+
+// Of --as and --preset, the last one counts.
+GoFlags::Read release_into(EtcdOptions& to, bool has_bugs) {
+  return [&to, has_bugs](const std::string& value) -> Result<void> {
+    to.as = value;
+    to.has_bugs = has_bugs;
+    return {};
+  };
 }
 
 // Parses the v2 store's deprecation stage. Each release accepts its own values, and none has an effect here.
@@ -102,7 +112,10 @@ GoFlags::Read EtcdFlags::reader_of(const EtcdFlag& row) {
 
 EtcdFlags::EtcdFlags(std::optional<server::Version> version, Known known, std::optional<int> patch)
     : version_(version), known_(known), patch_(patch) {
-  flags_.add({"as", into(options_.as), "etcd release to behave as, such as v3.4.23 (ORRERY_AS)"});
+  flags_.add({"as", release_into(options_, false),
+              "etcd release to behave as, such as v3.4.23, with its known bugs off (ORRERY_AS)"});
+  flags_.add({"preset", release_into(options_, true),
+              "the same with its known bugs on, some of which damage data (ORRERY_PRESET)"});
   flags_.add({"members", into(options_.members),
               "run a whole cluster of this many members in this process (ORRERY_MEMBERS)"});
   flags_.add({"listen-any", into(options_.listen_any),
@@ -123,9 +136,12 @@ EtcdFlags::EtcdFlags(std::optional<server::Version> version, Known known, std::o
 }
 
 Result<void> EtcdFlags::read_own_variables(const GoFlags::Variables& variables) {
+  const bool names_release = flags_.is_set("as") || flags_.is_set("preset");
   for (const auto& [variable, flag] :
-       {std::pair("ORRERY_AS", "as"), std::pair("ORRERY_MEMBERS", "members"),
-        std::pair("ORRERY_LISTEN_ANY", "listen-any")}) {
+       {std::pair("ORRERY_AS", "as"), std::pair("ORRERY_PRESET", "preset"),
+        std::pair("ORRERY_MEMBERS", "members"), std::pair("ORRERY_LISTEN_ANY", "listen-any")}) {
+    if (names_release && (flag == std::string_view("as") || flag == std::string_view("preset")))
+      continue;
     for (const auto& [name, value] : variables) {
       if (name != variable || value.empty() || flags_.is_set(flag)) continue;
       const auto set = flags_.set(flag, value);
@@ -154,12 +170,13 @@ Result<void> EtcdFlags::read_file(const std::string& path) {
   if (!settings) return fail(settings.error());
   EtcdOptions fresh;
   fresh.as = options_.as;
+  fresh.has_bugs = options_.has_bugs;
   fresh.members = options_.members;
   fresh.listen_any = options_.listen_any;
   fresh.console = options_.console;
   fresh.record = options_.record;
   options_ = fresh;
-  flags_.forget_all_but({"as", "members", "listen-any", "console"});
+  flags_.forget_all_but({"as", "preset", "members", "listen-any", "console"});
   for (const FlagSetting& setting : *settings) {
     if (setting.flag == "cors" && setting.value.empty()) continue;  // as if it were not there
     const auto set = flags_.set(setting.flag, setting.value);

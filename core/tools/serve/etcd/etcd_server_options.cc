@@ -278,7 +278,8 @@ Result<net::LiveServerOptions> etcd_server_options(const EtcdOptions& options) {
   out.config.members = options.members;
   out.config.settings = *settings;
   out.grpc.accepts_bearer = accepts_bearer(options.as);
-  if (const auto set = set_release(options.as, out.config); !set) return fail(set.error());
+  if (const auto set = set_release(options.as, options.has_bugs, out.config); !set)
+    return fail(set.error());
   out.config.token = options.initial_cluster_token;
   out.force_new_cluster = options.force_new_cluster;
   out.defrag_bytes = options.bootstrap_defrag_megabytes * 1'048'576;

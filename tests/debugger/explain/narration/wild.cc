@@ -29,6 +29,7 @@ sim::WorldConfig wild_config(std::uint64_t seed) {
   constexpr std::array<std::uint32_t, 4> kMemberCounts{1, 5, 3, 3};
   options.members = kMemberCounts.at(seed % kMemberCounts.size());
   if (seed % 7 == 6) {
+    options.release = "v3.4";
     options.preset = "v3.4.23";
   } else {
     options.release = kReleases[seed % 3];

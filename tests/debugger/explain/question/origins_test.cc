@@ -116,7 +116,7 @@ TEST(Origins, ALaterCrashIsNoReasonForACommit) {
 }
 
 TEST(Origins, NoDiskIsNoQuorum) {
-  EXPECT_THAT(chain_of(AskedRun("put a 1", "1 --preset v3.5.0").ask("request")),
+  EXPECT_THAT(chain_of(AskedRun("put a 1", "1 --preset v3.5.0 --exact=false").ask("request")),
               AllOf(HasSubstr("without a quorum"), HasSubstr("0 of 1 disks")));
 }
 

@@ -135,7 +135,7 @@ TEST(RequestTrace, AnExternalClientsNestedTransactionShowsTheInnerBranch) {
 
 // Old releases do not authorize nested transactions, and the explanation must not claim that they do.
 TEST(RequestTrace, APermissionCheckThatAnOldReleaseSkipsIsShownAsNotChecked) {
-  TracedRun run("3 --as v3.4.23 --exact");
+  TracedRun run("3 --as v3.4.23");
   run.play(text("{}get /jobs/1 --user=alice:pw", kUsers));
   const std::string token = run.world().member(1).running().auth.tokens().rows().begin()->first;
   run.send_externally(client::ExternalClientRequest{1, 1, nested_put("/secret"), token});
@@ -159,7 +159,7 @@ TEST(RequestTrace, AnExternalClientsWatchIsTracedFromCreationToCancellation) {
 
 // etcd #11651
 TEST(RequestTrace, WithTheAuthRevisionBugOnShowsOneMemberRejectingAWriteTheOthersApply) {
-  TracedRun run("3 --as v3.4.3 --bug auth_ops_skip_ci_save");
+  TracedRun run("3 --as v3.4 --bug auth_ops_skip_ci_save");
   run.play(
       text("{}put marker x --user=root:pw\nrole grant-permission reader read k --user=root:pw\nrun "
            "200ms\n"

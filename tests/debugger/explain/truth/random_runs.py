@@ -65,7 +65,7 @@ class ScriptWriter:
 
     def cluster(self) -> str:
         flags = [f"cluster {len(self.members)} --seed {self.seed} --election-timeout 500"]
-        flags.append(self.random.choice(["", "", "--as v3.4.23", "--as v3.5.21"]))
+        flags.append(self.random.choice(["", "", "--as v3.4", "--as v3.5"]))
         if self.random.random() < 0.4:
             flags.append("--snapshot-count 5 --snapshot-catchup-entries 2")
         return " ".join(flags)

@@ -36,7 +36,7 @@ def lacks_permission(s: Said) -> bool:
 
 SETTINGS = [
     state("The election timeout is {time}", lambda s: seconds_in(s["time"]) == s.run.election_timeout),
-    state("The watch stays open, because it does not require", lambda s: "--require-leader " not in watch(s).line),
+    state("The watch stays open, because it does not require", lambda s: "--require-leader=false" in watch(s).line),
     state(
         "No progress notification moved the watch past",
         lambda s: int(s.value(f"{asked_watch(s)}.progress_revision")) < s.store(s.furthest).compacted,

@@ -86,7 +86,7 @@ TEST(FailsVerify, ACleanShutdownPasses) {
 TEST(FailsVerify, ALeaderSendsASnapshotBeforeItHasCaughtUpWithItsBackend) {
   TestConsole console;
   console.run(
-      "cluster 3 --as v3.6.4 --snapshot-count 20\nsettle\ncrash n1\n"
+      "cluster 3 --as v3.6 --snapshot-count 20\nsettle\ncrash n1\n"
       "repeat 22 put k% v --endpoints=n3\nrun 500ms\ncrash n2\ncrash n3\nrestart n3\nrestart n1");
   console.run(R"(expect not fails_verify("isn't equal to snapshot index"))");
   console.run("run 6s\nexpect n3.fails_verify(\"isn't equal to snapshot index\")");
@@ -96,7 +96,7 @@ TEST(FailsVerify, ALeaderSendsASnapshotBeforeItHasCaughtUpWithItsBackend) {
 TEST(FailsVerify, AFollowerInstallsASnapshotThatIsOlderThanItsBackend) {
   TestConsole console;
   console.run(
-      "cluster 3 --as v3.6.4 --snapshot-count 20\nsettle\nstop n2\n"
+      "cluster 3 --as v3.6 --snapshot-count 20\nsettle\nstop n2\n"
       "restart n2 --backend-batch-interval 1h\nsettle\npartition n1\n"
       "repeat 22 put k% v --endpoints=n3\nrun 500ms\nfailpoint n1 walBeforeSync sleep(60s)\nheal\n"
       "run 3s\ncrash n1\ncrash n2\ncrash n3\nrestart n2\nrestart n1\nrun 6s");

@@ -157,15 +157,16 @@ TEST(WatchNames, ContinueInOrderAfterHundredsOfWatches) {
   EXPECT_TRUE(has(console.notes("watch a"), "w301"));
 }
 
-TEST(Presets, SayWhenTheyDoNotSimulateTheExactRelease) {
+TEST(Releases, AreThePatchReleaseThatIsNamedUnlessExactIsOff) {
   TestConsole console;
-  for (const char* release : {"v3.5.21", "v3.6.0"}) {
-    const std::string line = std::string("cluster 1 --preset ") + release;
-    EXPECT_TRUE(has(console.notes(line), "with the preset's bugs; add --exact")) << release;
-    EXPECT_FALSE(has(console.notes(line + " --exact"), "add --exact")) << release;
+  for (const char* flag : {"--as", "--preset"}) {
+    console.run(text("cluster 1 {} v3.5.0", flag));
+    EXPECT_EQ(console.interpreter.world().config().patch, 0) << flag;
+    console.run(text("crash n1\nrestart n1 {} v3.5.21", flag));
+    EXPECT_EQ(console.interpreter.world().member(1).plan().patch, 21) << flag;
+    console.run(text("cluster 1 {} v3.5.0 --exact=false", flag));
+    EXPECT_FALSE(console.interpreter.world().config().patch) << flag;
   }
-  EXPECT_FALSE(has(console.notes("cluster 1 --preset v3.4.23"), "add --exact"));
-  EXPECT_FALSE(has(console.notes("cluster 1 --as v3.6.0"), "add --exact"));
 }
 
 TEST(Panics, NameTheBugSwitchThatCausesThemButNoOther) {

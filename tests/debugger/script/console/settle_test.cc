@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include "script/console/leader_retry.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {
@@ -37,22 +36,15 @@ TEST(Settle, DoesNotWaitForALearnerThatWasRemovedWhilePartitioned) {
   console.run("expect n4.applied < leader.applied");
 }
 
-// Its vote request has not been sent yet, which counts as settled unless the caller asks to finish elections.
-TEST(Settle, FinishesAnElectionIfAskedTo) {
+// Its vote request has not been sent yet, so nothing is in flight.
+TEST(Settle, FinishesAnElection) {
   TestConsole console = elected();
   const std::string other = console.run("print leader == n2") == "true\n" ? "n3" : "n2";
-  console.run("campaign " + other);
 
-  console.run("settle");
-  EXPECT_EQ(console.run("print " + other + ".role == follower"), "false\n");
-  const auto again = once_more(console.interpreter, parse_command_text("t", "settle")->body);
-  ASSERT_TRUE(again);
-  EXPECT_EQ(again->lines, std::vector<std::string>{"settle election"});
-  console.run(again->lines.front());
+  console.run("campaign " + other + "\nsettle");
 
   EXPECT_EQ(console.run("print " + other + ".role == follower or " + other + ".role == leader"),
             "true\n");
-  EXPECT_FALSE(once_more(console.interpreter, parse_command_text("t", "settle")->body));
 }
 
 // Only the partitioned member requests votes, and it will do so forever.

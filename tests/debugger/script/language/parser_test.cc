@@ -111,6 +111,7 @@ TEST(Parser, EachCommandRoundTripsThroughText) {
       "forget 2",
       "cluster 5 --seed 9 --as v3.4.23",
       "cluster 1 --as v3.6.4 --exact",
+      "cluster 1 --as v3.6.4 --exact=false",
       "say",
       "say # not a comment",
       "help",

@@ -159,7 +159,7 @@ TEST(Paste, OnlyTheTerminalReadsAPlainCommandAsEtcdctls) {
   const auto stored = [](std::string_view typed, InputPlace place) {
     return read_paste(typed, {.place = place}).lines.at(0).text;
   };
-  EXPECT_EQ(stored("lock m", InputPlace::Terminal), "etcdctl lock m");
+  EXPECT_EQ(stored("lock m", InputPlace::OldRun), "etcdctl lock m");
   EXPECT_EQ(stored("lock m", InputPlace::Debugger), "lock m");
   EXPECT_EQ(stored(R"(etcdctl put a "x\ny")", InputPlace::Debugger), R"(put a "x\\ny")");
   EXPECT_EQ(stored(R"(etcdctl put a "x\ny")", InputPlace::Script), R"(etcdctl put a "x\ny")");

@@ -256,9 +256,10 @@ TEST(RealEndpoints, PassOverARefusedPortAlwaysAndOverASilentOneIfTheClientIsCare
 
 TEST_F(ConfirmCommand, SaysWhenTheTestedEtcdReplacesTheReleaseOfARestart) {
   const auto result = run_on_orrery(
-      "cluster 1\nput a 1\nstop leader\nrestart n1 --as v3.6.2\nexpect n1.status == up\n");
+      "cluster 1\nput a 1\nstop leader\nrestart n1 --as v3.6.2 --exact=false\nexpect n1.status == "
+      "up\n");
 
-  EXPECT_THAT(result.output, ::testing::HasSubstr("add --exact to run 3.6.2"));
+  EXPECT_THAT(result.output, ::testing::HasSubstr("remove --exact=false to run 3.6.2"));
 }
 
 TEST_F(ConfirmCommand, AnUnconfirmedScriptIsNotExported) {
@@ -473,9 +474,9 @@ TEST_F(ConfirmCommand, TheApplyGateFollowsItsLineToThePackageApplyAndAMissIsRepo
 }
 
 TEST_F(ConfirmCommand, EveryBuildIsAnnouncedBeforeTheFirstBegins) {
-  write(
-      "s.crank",
-      "cluster 1 --as v3.5.16\nrun 3s\ncrash n1\nrestart n1 --as v3.6.4\nexpect n1.status == up\n");
+  write("s.crank",
+        "cluster 1 --as v3.5.16\nrun 3s\ncrash n1\nrestart n1 --as v3.6.4 --exact=false\nexpect "
+        "n1.status == up\n");
 
   // Without Go, the first build fails at once.
   const auto result = net::testing::shell(text(

@@ -138,7 +138,8 @@ TEST(Plan, ASilentPartitionIsASilentCutUntilTheHeal) {
 TEST(Plan, ARestartKeepsItsReleaseAndFlagsButForcesANewClusterOnlyOnce) {
   const auto plan = planned(
       "cluster 1 --as v3.5.16 --election-timeout 2s\nrun 5s\ncrash n1\n"
-      "restart n1 --as v3.6.4 --pre-vote=false --force-new-cluster\ncrash n1\nrestart n1\n"
+      "restart n1 --as v3.6.4 --exact=false --pre-vote=false --force-new-cluster\ncrash "
+      "n1\nrestart n1\n"
       "expect n1.status == up\n");
 
   ASSERT_TRUE(plan) << plan.error().detail;
@@ -201,7 +202,7 @@ TEST(Plan, ALineThatOnlyControlsTheScheduleIsApproximatedAndListed) {
 TEST(Plan, AJoiningMemberGetsItsOwnReleaseAndFlags) {
   const auto plan = planned(
       "cluster 1 --as v3.5.21\nrun 6s\nmember add n2 --learner --peer-urls=http://127.0.0.1:22380\n"
-      "join n2 --as v3.6.4 --exact --snapshot-count=7\nexpect n2.status == up\n");
+      "join n2 --as v3.6.4 --snapshot-count=7\nexpect n2.status == up\n");
 
   ASSERT_TRUE(plan) << plan.error().detail;
   EXPECT_EQ(plan->starts.back(), (MemberStart{.release = {server::Version::V3_6, 4},

@@ -95,7 +95,7 @@ TEST(Fuzz, InvalidOptionsAreRefused) {
   options.bugs = "no_such_quirk";
   EXPECT_FALSE(search_seed(options, 1));
   options.bugs = "auth_ops_skip_ci_save";
-  options.release = "v3.6.0";
+  options.release = "v3.6";
   EXPECT_FALSE(search_seed(options, 1));
 }
 

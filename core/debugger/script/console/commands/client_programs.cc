@@ -174,9 +174,7 @@ constexpr std::array kSnapshotFlags{
 
 constexpr std::array kLockFlags{
     FlagRow{"ttl", '\0', "TTL", "",
-            "TTL of the session lease in seconds; lease expiry releases the lock. `etcdctl lock` "
-            "has 10",
-            "60"},
+            "TTL of the session lease in seconds (default: 10); lease expiry releases the lock"},
     FlagRow{
         "lease", '\0', "LEASE", "",
         "use and renew this lease instead of a new one, like clientv3's WithLease, and leave it "

@@ -89,8 +89,9 @@ constexpr std::array kWatchFlags{
     FlagRow{"no-put", '\0', "", "", "leave out puts (the watch API's filter NOPUT)"},
     FlagRow{"no-delete", '\0', "", "", "leave out deletions (the watch API's filter NODELETE)"},
     FlagRow{"require-leader", '\0', "", "",
-            "cancel the watch if its member has no leader. On by default in `etcdctl watch` and "
-            "`orrery console`"},
+            "with =false, keep the watch open while its member has no leader, as clientv3 does by "
+            "default. etcdctl's watch is canceled",
+            "", "", 0, "", true},
     FlagRow{"name", '\0', "NAME", "", "name of the watch (default: w1, w2, ...)", "", "", 1},
     FlagRow{"id", '\0', "COUNT", "",
             "ask for this watch ID, as a raw gRPC client can. It must be unique on its stream "

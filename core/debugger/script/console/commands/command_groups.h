@@ -40,13 +40,15 @@ CommandRow listen_command();
 
 // The flags of `cluster` and `restart` that choose a member's release and bugs.
 inline constexpr std::array kBinaryFlags{
-    FlagRow{"as", '\0', "VERSION", "", "simulate this etcd release with its bug switches off"},
+    FlagRow{"as", '\0', "VERSION", "", "simulate this etcd release with its known bugs off"},
     FlagRow{"preset", '\0', "PRESET", "",
             "simulate this etcd release, including its known bugs that Orrery reproduces"},
     FlagRow{"bug", '\0', "BUGS", "",
             "switch on these historical etcd bugs (comma-separated), or none", "", "", 0, "quirk"},
     FlagRow{"exact", '\0', "", "",
-            "simulate the exact patch release given to --as or --preset (3.4.23 rather than 3.4)"},
+            "with =false, follow the rules of the minor version instead of the patch release that "
+            "--as or --preset names",
+            "", "", 0, "", true},
 };
 
 }  // namespace orrery::script

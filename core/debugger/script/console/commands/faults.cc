@@ -16,6 +16,7 @@
 #include "script/console/fault_actions.h"
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
+#include "script/console/runs/earlier_meaning.h"
 #include "sim/armed_crash.h"
 
 namespace orrery::script {
@@ -110,7 +111,7 @@ Result<Actions> with_start_flags(Start out, const server::Release& own, std::uin
   const std::string version = arguments.text("--as");
   const std::string preset = arguments.text("--preset");
   const std::string bugs = arguments.text("--bug");
-  const bool exact = arguments.is_on("--exact");
+  const bool exact = is_exact(exact_flag_in(arguments), model);
   const auto flags = server_flags_in(arguments);
   if (!flags) return fail(flags.error());
   out.flags = *flags;
@@ -138,8 +139,9 @@ Result<Actions> with_start_flags(Start out, const server::Release& own, std::uin
 Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
   const auto no = member_of(world, arguments.text("MEMBER"));
   if (!no) return fail(no.error());
-  const sim::Restart start{.member = *no,
-                           .force_new_cluster = arguments.is_on("--force-new-cluster")};
+  sim::Restart start{.member = *no, .force_new_cluster = arguments.is_on("--force-new-cluster")};
+  const bool drops_bugs = arguments.has("--as") && !has_earlier_meaning(world.config());
+  if (drops_bugs && !world.member(*no).plan().bugs.empty()) start.bugs = server::BugSet{};
   return with_start_flags(start, world.member(*no).plan().release(),
                           world.config().settings.model(), arguments);
 }
@@ -232,7 +234,7 @@ Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
 // Only the candidate's last tick is worth narrating.
 Result<void> campaign_now(Interpreter& on, const Arguments& arguments) {
   Arguments own = arguments;
-  if (on.is_lab_run()) own.set("--alone", "true");
+  if (on.is_lab_run() && has_earlier_meaning(on.world().config())) own.set("--alone", "true");
   const auto actions = campaign(on.world(), own);
   if (!actions || actions->all.empty()) return on.perform_aloud(actions);
   const sim::Action tick =
@@ -399,7 +401,7 @@ constexpr std::array kPartitionFlags{
 constexpr std::array kCampaignFlags{
     FlagRow{"alone", '\0', "", "",
             "do not advance other members' timers, so members that recently heard from a leader "
-            "refuse to vote. Labs always set this flag"},
+            "refuse to vote"},
 };
 
 constexpr std::array kFaultCommands{
@@ -441,7 +443,7 @@ constexpr std::array kFaultCommands{
                .help =
                    "restarts a member that is down. Options can change its etcd release, simulated "
                    "bugs or flags, and later restarts keep those changes",
-               .example = "restart n2 --as v3.4.23 --bug none",
+               .example = "restart n2 --as v3.6.4",
                .actions = restart},
     CommandRow{.name = "join",
                .usage = "MEMBER",

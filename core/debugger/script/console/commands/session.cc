@@ -28,7 +28,7 @@ void Interpreter::use_model(std::uint32_t model) {
 
 Result<void> Interpreter::act(const Cluster& cluster) {
   auto binaries = binaries_of(cluster.version, cluster.preset, cluster.bugs, cluster.members,
-                              cluster.exact, model_);
+                              is_exact(cluster.exact, model_), model_);
   if (!binaries) return fail(binaries.error());
   auto omitted = server::parse_omitted_rules(cluster.without, cluster.members);
   if (!omitted) return fail(omitted.error());
@@ -52,8 +52,12 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   if (cluster.program.empty()) config.function = world().config().function;
   if (!binaries->notice.empty()) note(binaries->notice);
   note(text("{}, seed {}, version {}{}", count_text(cluster.members, "member"), cluster.seed,
-            server::to_text(config.version), bugs_text(config.bugs)));
-  if (cluster.preset.starts_with('v')) note(std::string(server::kPresetLimit));
+            server::word_of(config.release()), bugs_text(config.bugs)));
+  if (cluster.preset.starts_with('v')) {
+    note(std::string(server::kPresetLimit));
+  } else if (const std::string notice = bugs_off_notice(config); !notice.empty()) {
+    note(notice);
+  }
   if (!config.omitted_rules.empty()) {
     note("safety rules switched off: " + server::omitted_rules_text(config.omitted_rules));
   }
@@ -89,7 +93,7 @@ Result<CommandBody> cluster(const Arguments& arguments) {
                  .version = arguments.text("--as"),
                  .preset = arguments.text("--preset"),
                  .bugs = arguments.text("--bug"),
-                 .exact = arguments.is_on("--exact"),
+                 .exact = exact_flag_in(arguments),
                  .flags = *flags,
                  .program = *program,
                  .names_bug = arguments.has("--quirk"),
@@ -200,7 +204,7 @@ constexpr std::array kSessionCommands{
                .usage = "N",
                .flags = kClusterFlags,
                .help = "starts a new simulation with a cluster of N members",
-               .example = "cluster 3 --seed 7 --as v3.6.0",
+               .example = "cluster 3 --seed 7 --as v3.6.4",
                .build = cluster},
     CommandRow{.name = "save",
                .usage = "FILE",

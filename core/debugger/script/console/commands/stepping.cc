@@ -11,6 +11,7 @@
 #include "script/console/commands/time_limit.h"
 #include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
+#include "script/console/runs/earlier_meaning.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/history_terms.h"
 #include "script/console/show/show_story.h"
@@ -222,12 +223,13 @@ Result<void> quietly(Interpreter& on, const Arguments& arguments) {
   return on.quietly(*arguments.find("TEXT"));
 }
 
-// What `settle election` or `settle quorum` still waits for in an idle cluster.
+// What `settle` still waits for in an idle cluster.
 std::optional<std::string> why_waiting(const sim::World& world, const Arguments& arguments) {
   if (arguments.has("quorum") && !invariants::has_leader_with_quorum(world))
     return "no leader has a quorum";
-  return arguments.has("quorum") || arguments.has("election") ? invariants::why_electing(world)
-                                                              : std::nullopt;
+  const bool awaits_election =
+      !has_earlier_meaning(world.config()) || arguments.has("quorum") || arguments.has("election");
+  return awaits_election ? invariants::why_electing(world) : std::nullopt;
 }
 
 // Settles, and settles again after each tick for as long as there is an election to wait for.
@@ -377,16 +379,15 @@ constexpr std::array kSteppingCommands{
         .example = "quietly run 200ms",
         .act = quietly,
         .check = is_a_line},
-    CommandRow{.name = "settle",
-               .traits = {Trait::Waits},
-               .usage = "[election | quorum]",
-               .help =
-                   "runs until the cluster is idle: all requests are answered, all committed "
-                   "entries are applied, and only heartbeats are in flight. `settle election` "
-                   "also waits for any election to finish, but a partitioned leader counts until "
-                   "it steps down. `settle quorum` waits for a leader that reaches a majority",
-               .example = "settle",
-               .act = settle},
+    CommandRow{
+        .name = "settle",
+        .traits = {Trait::Waits},
+        .usage = "[election | quorum]",
+        .help = "runs until the cluster is idle: all requests are answered, all committed "
+                "entries are applied, no election is under way, and only heartbeats are in "
+                "flight. A partitioned leader counts until it steps down, unless you add `quorum`",
+        .example = "settle",
+        .act = settle},
     CommandRow{.name = "until",
                .traits = {Trait::Waits, Trait::Checks},
                .move = CursorMove::Await,

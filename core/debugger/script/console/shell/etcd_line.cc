@@ -92,7 +92,11 @@ Variables etcd_flags_of(const SourceLine& line, const Variables& environment) {
 void EtcdLines::take(const SourceLine& line, const Variables& flags, std::uint32_t members,
                      bool may_restart, TranslatedCommand& out) {
   Variables variables = applied_;
-  std::uint32_t size = members;
+  const auto finds_peers = [](const auto& flag) {
+    return flag.first == "initial-cluster" || flag.first.starts_with("discovery");
+  };
+  has_size_ = has_size_ || std::ranges::any_of(flags, finds_peers);
+  std::uint32_t size = has_size_ ? members : 1;
   std::vector<std::string> supported;
   std::vector<std::string> ignored;
   for (const auto& [name, value] : flags) {
@@ -108,12 +112,14 @@ void EtcdLines::take(const SourceLine& line, const Variables& flags, std::uint32
     applied_ = variables;
     ++clusters_;
     out.lines.push_back({line.file, line.number, command});
-    out.notes.push_back(text("applied {} as `{}`", joined(supported, ", "), command));
+    out.notes.push_back(supported.empty()
+                            ? text("started one member with `{}`", command)
+                            : text("applied {} as `{}`", joined(supported, ", "), command));
   } else if (differs) {
     out.notes.push_back(
         text("ignored {}, because the members are already running; `{}` starts a new "
              "run",
-             joined(supported, ", "), command));
+             supported.empty() ? "this line" : joined(supported, ", "), command));
   } else {
     out.notes.emplace_back(kAlreadyRunning);
   }

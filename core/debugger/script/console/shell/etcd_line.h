@@ -12,6 +12,7 @@ namespace orrery::script {
 class EtcdLines {
  public:
   // `flags` maps names without dashes to values; a switch has "true".
+  // Like etcd, it starts one member unless a flag names others.
   // A new cluster is started only if `may_restart`, since that discards the run.
   void take(const SourceLine& line, const Variables& flags, std::uint32_t members, bool may_restart,
             TranslatedCommand& out);
@@ -23,6 +24,7 @@ class EtcdLines {
   // The flags applied so far, under the names that `cluster` uses. A report has one line per member, so they
   // accumulate.
   Variables applied_;
+  bool has_size_ = false;  // a line has listed the members
   std::uint64_t clusters_ = 0;
 };
 

@@ -15,6 +15,7 @@
 #include "script/console/shell/shell_text.h"
 #include "script/console/shell/transcript_reader.h"
 #include "script/console/syntax/as_etcdctl.h"
+#include "script/console/syntax/misplaced_flags.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/unicode_lookalikes.h"
 #include "script/language/text/scanner.h"
@@ -28,27 +29,6 @@ constexpr std::string_view kNeedsResult =
 std::string without_place(const Error& error) {
   const auto place = place_of(error);
   return place ? error.detail.substr(to_text(*place).size() + 2) : error.detail;
-}
-
-Result<void> refuse_misplaced_flags(const PlainCommand& command) {
-  const Arguments& arguments = command.arguments;
-  for (const FlagRow& flag : command.row->flags) {
-    const Capture* given = arguments.find(text("--{}", flag.name));
-    if (given == nullptr) continue;
-    std::vector<std::string> owners;
-    bool belongs = false;
-    for (const std::string_view word : split_fields(flag.of)) {
-      if (word.starts_with('!')) continue;
-      belongs = belongs || arguments.has(word);
-      owners.push_back(text("`{} {}`", command.row->name, word));
-    }
-    if (belongs || owners.empty()) continue;
-    const bool names_lease = flag.name == "name" && arguments.has("grant");
-    return fail_at(given->place,
-                   text("--{} applies only to {}; {}", flag.name, joined(owners, " and "),
-                        names_lease ? "leases are named L1, L2, ..." : "remove it"));
-  }
-  return {};
 }
 
 // Keeps the user's spelling if a script reads it the same way.
@@ -171,8 +151,9 @@ class PasteReader {
       const bool only_prints = entry.has_prompt && (words.take("$") || &item != items->data()) &&
                                words.take("echo") && words.take("$?") && words.at_end();
       shell_.take_status(only_prints ? std::optional(0) : std::nullopt);
-      const auto line = &item == items->data() ? shell_.read(item.line, context_.members)
-                                               : shell_.read_later_item(item.line);
+      const auto line = &item == items->data()
+                            ? shell_.read(item.line, context_.members, context_.empty_run)
+                            : shell_.read_later_item(item.line);
       if (auto done = take_commands(line, entry); !done) return done;
     }
     return {};
@@ -226,6 +207,8 @@ class PasteReader {
       for (const std::string& one : *notes) note(one);
     }
     if (const auto* cluster = get_if<Cluster>(&parsed->body)) context_.members = cluster->members;
+    if (!holds_alternative<Cluster>(parsed->body)) context_.empty_run.reset();
+    if (context_.empty_run) ++*context_.empty_run;
     const auto* plain = get_if<PlainCommand>(&parsed->body);
     may_have_failed_ = may_have_failed_ || plain == nullptr || plain->row->name != "run";
     if (!command.filters.empty() || command.output == Destination::Nowhere)
@@ -290,7 +273,7 @@ Result<std::vector<std::string>> apply_prompt_rules(Command& command, const Shel
   auto* plain = get_if<PlainCommand>(&command.body);
   if (plain == nullptr) return {};
   if (const auto checked = refuse_misplaced_flags(*plain); !checked) return fail(checked.error());
-  if (context.place == InputPlace::Terminal) mark_as_etcdctl(*plain->row, plain->arguments);
+  if (context.place == InputPlace::OldRun) mark_as_etcdctl(*plain->row, plain->arguments);
   if (plain->row->name != "scenario" || !plain->arguments.has("TEXT")) return {};
   // This also bounds the recursion.
   if (context.is_in_scenario)

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,14 +20,15 @@ struct Command;
 // Where the text was entered, which decides what a line without a shell's prompt means.
 enum class InputPlace : std::uint8_t {
   Script,    // the argument of a script's `scenario insert`: the command language alone
-  Debugger,  // a line that starts with etcdctl follows a shell's rules. The lab prompt is the same
-  Terminal,  // in addition, every client command stands for etcdctl (syntax/as_etcdctl.h)
+  Debugger,  // any prompt: a line that starts with etcdctl follows a shell's rules
+  OldRun,  // the terminal's prompt in an old run, where a new line needs the mark of syntax/as_etcdctl.h
 };
 
 struct InputContext {
   InputPlace place = InputPlace::Debugger;
   std::uint32_t members = 3;
-  bool is_in_scenario = false;  // the text is the argument of `scenario`
+  bool is_in_scenario = false;                  // the text is the argument of `scenario`
+  std::optional<std::uint64_t> empty_run = {};  // as in Shell::read()
 };
 
 struct PastedLine {

@@ -1,6 +1,8 @@
 #include "script/console/syntax/as_etcdctl.h"
 
+#include "script/console/runs/earlier_meaning.h"
 #include "script/console/syntax/command_table.h"
+#include "sim/client/old_client.h"
 
 namespace orrery::script {
 
@@ -26,6 +28,30 @@ void mark_as_etcdctl(const CommandRow& row, Arguments& arguments) {
   if (row.name == "watch" && !arguments.has("--require-leader"))
     arguments.set("--require-leader", "true");
   if (differs_as_etcdctl(row, arguments)) arguments.set(kAsEtcdctl, "true");
+}
+
+PlainCommand with_implied_flags(PlainCommand command, std::uint32_t model) {
+  const bool is_txn = command.row->name == "txn";
+  if (!has_earlier_meaning(model)) {
+    mark_as_etcdctl(*command.row, command.arguments);
+    if (is_txn) command.arguments.set(kAsEtcdctl, "true");
+    return command;
+  }
+  // The oldest models knew no mark, or none for a transaction.
+  const bool is_new_mark = model <= client::legacy::kLastModel && is_txn &&
+                           !differs_as_etcdctl(*command.row, command.arguments);
+  if (server::clients_ignore_silence(model) || is_new_mark) command.arguments.leave_out(kAsEtcdctl);
+  return command;
+}
+
+PlainCommand without_implied_flags(PlainCommand command, std::uint32_t model) {
+  Arguments& arguments = command.arguments;
+  const bool is_earlier = has_earlier_meaning(model);
+  if (is_earlier && !arguments.has(kAsEtcdctl) && arguments.integer("--ttl", 0) == 60)
+    arguments.leave_out("--ttl");
+  if (arguments.is_on("--require-leader") != is_earlier) arguments.leave_out("--require-leader");
+  if (!is_earlier) arguments.leave_out(kAsEtcdctl);
+  return command;
 }
 
 }  // namespace orrery::script

@@ -1,8 +1,9 @@
-// Marks the commands that stand for an etcdctl process: those that begin with `etcdctl`, and those typed at the prompt
-// of `orrery console`. They follow etcdctl's own logic and output, where a script's plain commands keep what scripts
-// have always relied on. A marked command is written with its prefix, so a saved run replays it the same way.
+// Marks the commands that follow etcdctl's own logic and output. Every client command is marked when it is submitted,
+// except in an old run (runs/earlier_meaning.h), where only a line that begins with `etcdctl` is. So the parser marks
+// such a line, and it is written with its prefix.
 #pragma once
 
+#include <cstdint>
 #include <string_view>
 
 #include "script/console/syntax/command.h"
@@ -12,9 +13,14 @@ namespace orrery::script {
 // The argument that a marked command has. It cannot be typed as a flag.
 inline constexpr std::string_view kAsEtcdctl = "--etcdctl";
 
-// Whether etcdctl does anything for this command that the plain command does not. Only such a command is marked.
+// Whether the mark changes anything for this command. Only such a command, or a transaction, is marked.
 bool differs_as_etcdctl(const CommandRow& row, const Arguments& arguments);
 // Also makes a watch require a leader, unless its flag says otherwise.
 void mark_as_etcdctl(const CommandRow& row, Arguments& arguments);
+
+// Returns the command with all that its line implies in a world of this server model.
+PlainCommand with_implied_flags(PlainCommand command, std::uint32_t model);
+// The reverse: returns the spelling that the world keeps, which is the same for lines that mean the same.
+PlainCommand without_implied_flags(PlainCommand command, std::uint32_t model);
 
 }  // namespace orrery::script

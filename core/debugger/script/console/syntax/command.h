@@ -30,14 +30,17 @@ struct PlainCommand {
   friend bool operator==(const PlainCommand& a, const PlainCommand& b);
 };
 
+// What a line says about --exact. Its absence has had two meanings (runs/earlier_meaning.h).
+enum class ExactFlag : std::uint8_t { Absent, On, Off };
+
 // The `cluster` command, which starts a new world.
 struct Cluster {
   std::uint32_t members = 3;
   std::uint64_t seed = 1;
-  std::string version;  // "v3.6.0"; empty = the default
+  std::string version;  // "v3.6.4" or "v3.6"; empty = the default
   std::string preset;   // "v3.4.23", "mixed-3.2-3.3": a release with its bugs; empty = none
   std::string bugs;     // comma-separated names; empty = none
-  bool exact = false;   // use the exact patch release, not just the minor version
+  ExactFlag exact = ExactFlag::Absent;
 
   server::ServerFlags flags = {};
   std::string program = {};  // command that starts an external node; empty = the built-in etcd

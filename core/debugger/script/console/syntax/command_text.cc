@@ -80,7 +80,7 @@ std::string flags_text(const CommandRow& row, const Arguments& arguments, int pl
     const std::string value = flag.is_switch() ? "" : value_text(flag, capture->text);
     if (flag.is_switch() && arguments.is_on(name)) out += " " + typed;
     if (flag.says_false && !arguments.is_on(name)) out += text(" {}=false", typed);
-    // etcdctl's lock has another default TTL.
+    // The checksums of lab records cover this spelling of `etcdctl elect --ttl=60`.
     const bool is_default =
         value == flag.default_value && !(flag.name == "ttl" && arguments.has(kAsEtcdctl));
     if (!flag.is_switch() && !is_default) out += text(" {}={}", typed, value);
@@ -114,8 +114,9 @@ std::string word_flag(std::string_view name, const std::string& value) {
   return value.empty() ? "" : text(" --{}={}", name, value);
 }
 
-std::string switch_flag(std::string_view name, bool on) {
-  return on ? text(" --{}", name) : "";
+std::string exact_flag_text(ExactFlag flag) {
+  if (flag == ExactFlag::Absent) return "";
+  return flag == ExactFlag::On ? " --exact" : " --exact=false";
 }
 
 struct BodyText {
@@ -124,7 +125,7 @@ struct BodyText {
     if (cluster.seed != 1) out += text(" --seed={}", cluster.seed);
     out += word_flag("as", cluster.version) + word_flag("preset", cluster.preset) +
            word_flag(cluster.names_bug ? "quirk" : "bug", cluster.bugs) +
-           switch_flag("exact", cluster.exact) + word_flag("without", cluster.without);
+           exact_flag_text(cluster.exact) + word_flag("without", cluster.without);
     if (external_node::is_go_raft(cluster.program)) {
       return text("{}{} {}", out, server::to_text(cluster.flags),
                   external_node::program_options(cluster.program, word_text));

@@ -33,10 +33,11 @@ class Cluster {
 
   struct Options {
     int members = 3;  // 1 to 9
-    std::string release =
-        {};  // the etcd release to simulate, such as "v3.5.21"; empty = the default
+    // The etcd release to simulate, such as "v3.5.21", with its known bugs off. Empty = the default.
+    std::string release = {};
     std::vector<std::string> bugs = {};  // historical etcd bugs to switch on; see `orrery bugs`
     std::uint64_t seed = 1;              // decides election timeouts and network latencies
+    std::string preset = {};             // in place of `release`: a release with its known bugs on
   };
 
   // Every function throws this when it fails, and the cluster stays usable. As with etcd, a write that timed out may
@@ -68,7 +69,8 @@ class Cluster {
   Cluster& operator=(const Cluster& other);
   ~Cluster();
 
-  // -- Requests. Each runs the cluster until its response arrives, or for five virtual seconds.
+  // -- Requests. Each runs the cluster until its response arrives, or for five virtual seconds. etcdctl
+  // gives txn() and keep_alive() no deadline, so those wait for up to 16.
 
   // Sends later requests and watches to this member alone. With 0, the default, they go to the first member that is
   // up, and a watch resumes on another member after a crash.

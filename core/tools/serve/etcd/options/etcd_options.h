@@ -36,6 +36,7 @@ struct DiscoveryOptions {
 struct EtcdOptions : server::ServerOptions {
   // -- Orrery's own flags
   std::string as;
+  bool has_bugs = false;  // the release was named with --preset
   std::uint32_t members = 1;
   bool listen_any = false;
   bool console = false;

@@ -28,17 +28,18 @@ Result<server::Version> version_of(const std::string& as) {
   return requested->release.line;
 }
 
-Result<void> set_release(const std::string& as, sim::WorldConfig& config) {
+Result<void> set_release(const std::string& as, bool has_bugs, sim::WorldConfig& config) {
   const auto requested = requested_release(as);
   if (!requested) return fail(requested.error());
   config.version = requested->release.line;
   config.patch = requested->release.patch;
+  if (!has_bugs) return {};
   const auto named = server::find_release(as);
-  if (!named) return {};  // nothing was named
-  server::BugSet known_bugs = server::known_bugs_of(named->release);
-  for (const server::BugRow& row : server::bug_table()) {
-    if (row.damages_data) known_bugs.remove(row.bug);
+  if (!named || !named->release.patch) {
+    return fail(Errc::InvalidArgument,
+                text("--preset {}: expected a release with its patch number, such as v3.5.21", as));
   }
+  const server::BugSet known_bugs = server::known_bugs_of(named->release);
   if (!known_bugs.empty()) config.bugs.assign(config.members, known_bugs);
   return {};
 }

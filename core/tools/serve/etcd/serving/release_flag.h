@@ -1,4 +1,4 @@
-// Parses --as for `serve`, `etcd` and the fuzzer, which selects the etcd release that the members imitate.
+// Parses --as and --preset for `serve`, `etcd` and the fuzzer, which select the etcd release that the members imitate.
 #pragma once
 
 #include <string>
@@ -13,9 +13,9 @@ namespace orrery::etcd {
 Result<server::NamedRelease> requested_release(const std::string& as);
 // Returns the minor version of that release.
 Result<server::Version> version_of(const std::string& as);
-// Sets the release of all members. "v3.4.23" selects that release's behavior and its bugs, except those that damage
-// stored data; "3.4" selects the behavior only. Fails with InvalidArgument.
-Result<void> set_release(const std::string& as, sim::WorldConfig& config);
+// Sets the release of all members, as `cluster --as` does, or with `has_bugs` as `cluster --preset` does.
+// Errors: InvalidArgument, also for the bugs of a minor version.
+Result<void> set_release(const std::string& as, bool has_bugs, sim::WorldConfig& config);
 // Whether the release accepts "Bearer TOKEN" for a token. A minor version does if its modeled patch release does.
 bool accepts_bearer(const std::string& as);
 // Warns on standard error if an unknown release is replaced by the nearest known one.

@@ -36,14 +36,14 @@ orrery_library(console
     shell/shell_input.cc shell/shell_pipeline.cc shell/shell_prompt.cc shell/shell_substitution.cc
     shell/transcript_reader.cc
     syntax/forbidden_commands.cc
-    show/etcd_assertions.cc show/known_messages.cc show/history_terms.cc syntax/misplaced_flags.cc
+    show/etcd_assertions.cc show/known_messages.cc show/history_terms.cc syntax/misplaced_flags.cc runs/earlier_meaning.cc
   USES base proto disk wal backend auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
     code_outline flow debugger)
 
 # What only the command line uses, so that the window does not wait for it.
 orrery_library(terminal
   SOURCES
-    runs/earlier_meaning.cc runs/join_runs.cc runs/member_recording.cc runs/message_matching.cc
+    runs/join_runs.cc runs/member_recording.cc runs/message_matching.cc
   USES base sim language etcdctl console)
 
 # Whether the user has changed the reference implementation. It is a unit of its own, so that an edit there does not

@@ -34,6 +34,8 @@ class OutcomeMapPanel {
   void hide() { is_shown_ = outcomes_.is_working = false; }
 
   bool is_shown() const { return is_shown_; }
+  // Whether a fault waits for Keep or Discard.
+  bool has_preview() const { return tried_.has_value(); }
   const scene::OutcomesModel& model() const { return outcomes_; }
   // What the tried or found fault does, while the cursor is at that fault; otherwise empty.
   std::string headline() const;

@@ -99,6 +99,14 @@ std::string ScenarioPanels::script() {
   return out;
 }
 
+bool ScenarioPanels::has_preview(RunId run) {
+  const auto found = maps_.find(run);
+  if (found == maps_.end() || !found->second.has_preview()) return false;
+  // Any other change of the lines keeps the fault, which the map notices only when it reads them.
+  if (&found->second == map_ && !host_.is_busy()) catch_up(SIZE_MAX);
+  return found->second.has_preview();
+}
+
 bool ScenarioPanels::escape() {
   if (!map_->is_shown()) return false;
   if (!map_model().menu.empty()) {

@@ -62,6 +62,8 @@ class ScenarioPanels {
   // Stops the map, or else closes it. Returns false if there was nothing to do.
   bool escape();
   std::string script();
+  // Whether the run has a fault that the user has not kept yet, and that must therefore stay out of its draft.
+  bool has_preview(RunId run);
 
   // -- Queries
   // A lab has no scenario: its lines belong to its author.

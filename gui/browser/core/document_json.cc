@@ -28,8 +28,10 @@ Json save_document(PageSession& session, const Json& question) {
 }
 
 // Unlike "save", this records only the steps that are new since the last draft. The text is empty if it is too large.
+// While a fault is previewed there is no text, and the previous draft stands.
 Json draft_document(PageSession& session, const Json& question) {
   const auto id = question.at("id").get<gui::RunId>();
+  if (session.scenario_panels().has_preview(id)) return {{"preview", true}};
   return {{"text", session.draft(id, std::numeric_limits<std::size_t>::max()).value_or("")}};
 }
 

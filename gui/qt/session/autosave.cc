@@ -1,5 +1,6 @@
 #include "gui/qt/session/autosave.h"
 
+#include <algorithm>
 #include <csignal>
 #include <unistd.h>
 #include <utility>
@@ -85,7 +86,10 @@ void Autosave::follow() {
   });
   std::erase_if(due_, [&](RunId run) { return !edited.contains(run); });
   if (due_.empty()) return;
-  const RunId run = *due_.begin();
+  const auto next = std::ranges::find_if_not(
+      due_, [&](RunId run) { return session_->scenario_panels().has_preview(run); });
+  if (next == due_.end()) return timer_.start(kPause);
+  const RunId run = *next;
   if (const std::optional<std::string> text = session_->draft(run, kStepsAtOnce)) {
     // Errors are ignored, so that an unwritable location does not prompt the user every second.
     write(run, *text);

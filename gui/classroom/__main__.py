@@ -24,8 +24,15 @@ def missing_packages(has_windows: bool) -> list[str]:
 
 given = arguments()
 if missing := missing_packages(given.desktop):
+    has_choice = given.lacks_web_app and missing != ["python3-aiohttp"]
+    problem = (
+        "the web app is not built. Run ./labs/page once, and start the class again.\n"
+        "To serve remote desktops instead, more packages are needed."
+        if has_choice
+        else "packages are missing."
+    )
     sys.exit(
-        "orrery classroom: packages are missing. On Debian and Ubuntu this installs them:\n"
+        f"orrery classroom: {problem} On Debian and Ubuntu this installs them:\n"
         f"  sudo apt-get install --no-install-recommends {' '.join(missing)}"
     )
 

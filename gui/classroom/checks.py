@@ -8,16 +8,18 @@ ideas:   `orrery grade` builds the walls around them. A few are looked at at a t
 from __future__ import annotations
 
 import asyncio
+import functools
 import gzip
 import json
 import os
 import sys
+import tempfile
 from pathlib import Path
 from typing import Any
 
 from bounded_json import parse_json
 from kept import FUNCTIONS, read_json, write_whole
-from members import PROGRAM, is_for_members, keep_member, kept_member, write_files
+from members import PROGRAM, is_for_members, vetted, write_files
 from places import LABS
 from roster import Trouble
 
@@ -36,6 +38,13 @@ def function_of(lab: str) -> str:
     return found[0].name if found else ""
 
 
+@functools.cache
+def functions() -> dict[str, str]:
+    """The same for all labs that have one."""
+    labs = (one.name.partition("-")[2] for one in sorted(LABS.glob("[0-9]*-*")))
+    return {lab: name for lab in labs if (name := function_of(lab))}
+
+
 def written_in(lab: str) -> str:
     """What students write there: vote.cc, or the folder of a program; empty = nothing."""
     return PROGRAM if is_for_members(lab) else function_of(lab)
@@ -46,6 +55,19 @@ def best_of(home: Path, lab: str) -> Path:
     return home / (BEST + (lab if is_for_members(lab) else function_of(lab)))
 
 
+def write_code(folder: Path, name: str, said: Any) -> Path:
+    """`name`: see written_in(). `said`: the code of a function, or the files of a program."""
+    if not name or not isinstance(said, dict):
+        raise Trouble("This lab has no function to write.")
+    if name == PROGRAM:
+        write_files(folder / name, vetted(said.get("files")))
+    elif len(code := str(said.get("code", ""))) > MOST_CODE:
+        raise Trouble(f"A function can have at most {MOST_CODE} characters.")
+    else:
+        write_whole(folder / name, code)
+    return folder / name
+
+
 class Checks:
     def __init__(self, orrery: list[str], page_build: Path | None = None) -> None:
         """`page_build`: where the page's core was built; without it the page tells of a lost point, and can't play it."""
@@ -54,43 +76,18 @@ class Checks:
         self._at_once = asyncio.Semaphore(max(1, (os.cpu_count() or 1) // 2))
         self._waiting: set[Path] = set()
 
-    def kept(self, home: Path, lab: str) -> dict[str, Any]:
-        """What was written last; none = the hand-out. "best" has the best points so far."""
-        best = read_json(home / FUNCTIONS).get(lab)
-        points = {"best": best} if best else {}
-        if is_for_members(lab):
-            return {**kept_member(home), **points}
-        name = function_of(lab)
-        file = home / name
-        has_one = bool(name) and file.is_file()
-        return {
-            "file": name,
-            "code": file.read_text("utf-8", "replace") if has_one else "",
-            **points,
-        }
-
-    def keep(self, home: Path, lab: str, said: dict[str, Any]) -> Path:
-        """`said`: the code of a function, or the files of a program."""
-        if is_for_members(lab):
-            return keep_member(home, said)
-        name, code = function_of(lab), str(said.get("code", ""))
-        if not name:
-            raise Trouble("This lab has no function to write.")
-        if len(code) > MOST_CODE:
-            raise Trouble(f"A function can have at most {MOST_CODE} characters.")
-        write_whole(home / name, code)
-        return home / name
-
     async def check(self, home: Path, lab: str, said: dict[str, Any]) -> dict[str, Any]:
-        file = self.keep(home, lab, said)
         if home in self._waiting:
             raise Trouble("Your previous submission is still being checked.")
         if len(self._waiting) >= WAITING:
             raise Trouble("Too many checks are waiting. Try again in a minute.")
         self._waiting.add(home)
         try:
-            async with self._at_once:
-                return await self._check(home, lab, file.name, said)
+            # The student may go on typing meanwhile.
+            with tempfile.TemporaryDirectory(prefix="orrery-check-") as made:
+                file = write_code(Path(made), written_in(lab), said)
+                async with self._at_once:
+                    return await self._check(home, lab, file, said)
         finally:
             self._waiting.discard(home)
 
@@ -98,21 +95,22 @@ class Checks:
         return home / "checked" / "orrery.wasm.gz"
 
     async def _check(
-        self, home: Path, lab: str, name: str, written: dict[str, Any]
+        self, home: Path, lab: str, file: Path, written: dict[str, Any]
     ) -> dict[str, Any]:
+        name = file.name
         runs = home / "checked"
         runs.mkdir(mode=0o700, exist_ok=True)
         for old in runs.iterdir():
             old.unlink()
         command = [*self._orrery, "grade", "--json", "--save", str(runs)]
-        is_program = (home / name).is_dir()
+        is_program = file.is_dir()
         if self._page_build and not is_program:
             command += ["--page", str(self._page_build)]
         grading = await asyncio.create_subprocess_exec(
             *command,
             "--",
             lab,
-            str(home / name),
+            str(file),
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.PIPE,
         )
@@ -126,7 +124,7 @@ class Checks:
             grade = parse_json(said)
         except ValueError:
             words = complaint.decode("utf-8", "replace").strip()
-            return {"trouble": words.replace(f"{home}/", "").removeprefix("orrery: ")}
+            return {"trouble": words.replace(f"{file.parent}/", "").removeprefix("orrery: ")}
         for number, lost in enumerate(grade["lost"], 1):
             run = runs / f"{name.removesuffix('.cc')}-{number}.orrery"
             lost["run"] = run.read_text("utf-8") if run.is_file() else ""
@@ -154,7 +152,7 @@ class Checks:
         if is_for_members(lab):
             write_files(best_of(home, lab), written["files"])
         else:
-            write_whole(best_of(home, lab), str(written["code"]))
+            write_whole(best_of(home, lab), str(written.get("code", "")))
         # The grader takes each line that is not indented for another reason.
         reasons = [f"{one['rule']}. {one['why']}".strip() for one in grade["lost"]]
         lost = "".join(one.replace("\n", "\n  ") + "\n" for one in reasons)

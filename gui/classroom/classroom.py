@@ -16,7 +16,7 @@ from aiohttp import web
 from answers import PAGES, careful, page
 from remembered_seats import cookie_for, offers_html, remembered
 from results import BACK, Results, lab_titles
-from roster import Roster, Student, is_same
+from roster import Roster, Student, is_same, plain_name
 from tiles import in_order
 
 # aiohttp's default is 1 MB. One request may carry a whole chapter (8 MB), a record update and a run.
@@ -34,7 +34,7 @@ class Classroom:
         """What the teacher sees of a student."""
         raise NotImplementedError
 
-    def home(self, student: Student) -> Path:
+    async def home(self, student: Student) -> Path:
         """With all that is known of the student in it."""
         return self.roster.home(student)
 
@@ -73,9 +73,9 @@ class Classroom:
             raise web.HTTPNotFound
         return self.join_page(request)
 
-    def join_page(self, request: web.Request, status: int = 200, trouble: str = "") -> web.Response:
+    def join_page(self, request: web.Request, status: int = 200, trouble: str = "", name: str = "", id: str = "") -> web.Response:
         offers = offers_html(remembered(request.cookies, self.roster))
-        return page(request, "join.html", status, offers, trouble=trouble)
+        return page(request, "join.html", status, offers, trouble=trouble, given_name=name, given_id=id)
 
     def forget(self, request: web.Request, seat: str) -> web.Response:
         answer = web.Response(status=303, headers={"Location": self.roster.door})
@@ -89,14 +89,14 @@ class Classroom:
         said = await request.post()
         if "forget" in said:
             return self.forget(request, str(said["forget"]))
-        name = str(said.get("name", ""))
+        name, id = str(said.get("name", "")), str(said.get("id", ""))
+        if not plain_name(name):
+            return self.join_page(request, 400, "Enter your name, so that your teacher can tell whose work this is.", name, id)
         if taken := self.roster.named(name):
-            words = (
-                f"{taken.name} has already joined. If that's you, open your own link again, or ask your teacher for it. "
-                "Otherwise, add something to your name to make it unique."
-            )
-            return self.join_page(request, 409, words)
-        student = self.roster.add(name, str(said.get("id", "")))
+            remedy = "ask your teacher to give you your seat back" if taken.is_freed else "open your own link again, or ask your teacher for it"
+            words = f"{taken.name} has already joined. If that's you, {remedy}. Otherwise, add something to your name to make it unique."
+            return self.join_page(request, 409, words, name, id)
+        student = self.roster.add(name, id)
         headers = {"Location": f"../seat/{student.key}/", "Set-Cookie": cookie_for(student, request.secure)}
         return web.Response(status=303, headers=headers)
 
@@ -108,9 +108,10 @@ class Classroom:
 
     def class_facts(self) -> dict[str, Any]:
         now = time.time()
-        tiles = in_order(self.tile(one, now) for one in self.roster.students)
+        tiles = in_order(self.tile(one, now) for one in self.roster.seated())
         return {
             "students": tiles,
+            "freed": [{"seat": one.seat, "name": one.title()} for one in self.roster.students if one.is_freed],
             "door": self.roster.door,
             "seats": self.roster.seats,
             "titles": lab_titles(),
@@ -134,8 +135,15 @@ class Classroom:
         if student.seat == 0:
             raise web.HTTPNotFound
         await self.let_go(student)
-        kept = self.roster.free(student)
-        return web.json_response({"kept": str(kept)})
+        self.roster.free(student)
+        return web.json_response({})
+
+    async def seat_again(self, request: web.Request) -> web.StreamResponse:
+        student = self.looked_at(request)
+        if student.seat == 0:
+            raise web.HTTPNotFound
+        self.roster.seat_again(student)
+        return web.json_response({"link": f"seat/{student.key}/"})
 
     async def set_id(self, request: web.Request) -> web.StreamResponse:
         """What a platform knows the student by: an e-mail address or a student number."""
@@ -145,8 +153,8 @@ class Classroom:
         self.roster.set_id(student, await request.text())
         return web.json_response({"id": student.id})
 
-    def homes(self) -> list[tuple[Student, Path]]:
-        return [(one, self.home(one)) for one in self.roster.students]
+    async def homes(self) -> list[tuple[Student, Path]]:
+        return [(one, await self.home(one)) for one in list(self.roster.students)]
 
     async def hand_back(self, request: web.Request) -> web.StreamResponse:
         """A lab's points as a report or as a learning platform takes them, or pages for the students."""
@@ -157,7 +165,7 @@ class Classroom:
         to = self.roster.folder / "back" / f"{lab}-{BACK[way]}"
         to.parent.mkdir(mode=0o700, exist_ok=True)
         to.unlink(missing_ok=True)
-        caveats = await self.results.hand_back(way, lab, self.homes(), to)
+        caveats = await self.results.hand_back(way, lab, await self.homes(), to)
         return web.json_response({"file": f"back/{to.name}", **caveats})
 
     async def see_back(self, request: web.Request) -> web.StreamResponse:
@@ -172,7 +180,7 @@ class Classroom:
         """Of a lab, or of all that somebody has begun."""
         self.check_teacher(request)
         lab = request.query.get("lab", "")
-        students = self.homes()
+        students = await self.homes()
         if request.path.endswith(".csv"):
             text = await self.results.csv(lab, students)
             named = {"Content-Disposition": 'attachment; filename="results.csv"'}
@@ -192,6 +200,7 @@ class Classroom:
                 web.get("/class/{key}/results.csv", self.see_results),
                 web.post(r"/class/{key}/{seat:\d{1,4}}/link", self.see_link),
                 web.post(r"/class/{key}/{seat:\d{1,4}}/free", self.free_seat),
+                web.post(r"/class/{key}/{seat:\d{1,4}}/again", self.seat_again),
                 web.post(r"/class/{key}/{seat:\d{1,4}}/id", self.set_id),
                 web.post("/class/{key}/back/{way}", self.hand_back),
                 web.get(r"/class/{key}/back/{name:[a-z0-9-]+\.\w+}", self.see_back),

@@ -111,6 +111,7 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
     add("--orrery", default="orrery", help=argparse.SUPPRESS)
     add("--site", type=Path, default=usual_site(), help=argparse.SUPPRESS)
     given = parser.parse_args(words)
+    given.lacks_web_app = given.site is None and not (given.desktop or given.alone)
     given.desktop = given.desktop or given.alone or given.site is None
     if given.students is None:
         given.students = SEATS_OF_WINDOWS if given.desktop else SEATS

@@ -1,6 +1,6 @@
 """Turns a classroom's folder into one submission folder per student, for `orrery grade --class`.
 
-usage: export_work.py CLASS_FOLDER OUTPUT_FOLDER LAB...
+usage: export_work.py ORRERY CLASS_FOLDER OUTPUT_FOLDER LAB...
 
 The work is selected as for Results on the teacher's page. The class's folder is only read, so its server may be running.
 """
@@ -15,9 +15,9 @@ from pathlib import Path
 from bounded_json import parse_json
 from checks import function_of, written_in
 from kept import RECORD
-from notebook import Notebook
+from portfolio import Portfolio
 from results import Work, named_by_title
-from roster import Student, student_in
+from roster import Student, Trouble, student_in
 
 
 def read_roster(file: Path) -> list[Student]:
@@ -38,12 +38,13 @@ def special_files(folder: str, names: list[str]) -> list[str]:
     ]
 
 
-def settled_copy(home: Path, scratch: Path) -> Path:
-    """Copies a student's folder, and merges the latest updates into the copy's record."""
+def settled_copy(orrery: str, student: Student, home: Path, scratch: Path) -> Path:
+    """Copies a student's folder, and brings the copy's record and code up to date."""
     copy = scratch / home.name
     if home.is_dir():
         shutil.copytree(home, copy, ignore=special_files)
-        Notebook(copy).settle()
+        portfolio = Portfolio(copy)
+        portfolio.settle(portfolio.unsettled(), [orrery], student.record_id())
     return copy
 
 
@@ -59,13 +60,13 @@ def write_submission(work: Work, labs: list[str], folder: Path) -> None:
             shutil.copy(source, folder / name)
 
 
-def export_work(folder: Path, output: Path, labs: list[str]) -> None:
+def export_work(orrery: str, folder: Path, output: Path, labs: list[str]) -> None:
     students = read_roster(folder / "class.json")
     functions = {lab: name for lab in labs if (name := function_of(lab))}
     with tempfile.TemporaryDirectory(prefix="orrery-class-") as scratch:
         works = []
         for one in students:
-            home = settled_copy(folder / "seats" / f"{one.seat:02}", Path(scratch))
+            home = settled_copy(orrery, one, folder / "seats" / f"{one.seat:02}", Path(scratch))
             works.append(Work(one, home, True, functions))
         present = [one for one in works if one.is_begun or one.student.name]
         for name, work in named_by_title(present).items():
@@ -74,6 +75,6 @@ def export_work(folder: Path, output: Path, labs: list[str]) -> None:
 
 if __name__ == "__main__":
     try:
-        export_work(Path(sys.argv[1]), Path(sys.argv[2]), sys.argv[3:])
-    except OSError as failure:
+        export_work(sys.argv[1], Path(sys.argv[2]), Path(sys.argv[3]), sys.argv[4:])
+    except (OSError, Trouble) as failure:
         sys.exit(str(failure))

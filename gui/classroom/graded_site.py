@@ -20,6 +20,7 @@ TEXTS = "texts.json.gz"
 SCRIPT = re.compile(r"labs/([^/]+)/scenario\.crank")
 CORE = re.compile(rb'<script id="core-code"[^<]*</script>')
 FOLDED_ANSWER = re.compile(rb"<details.*?</details>", re.DOTALL)
+LINK_TO_WITHHELD = re.compile(rb'<a href="[./]*(source/index|slides)\.html">(Source|Slides)</a>')  # in the navigation bar
 # The web app in one file and the search index have their own copies of the labs, and the slides explain their bugs.
 WITHHELD = ("orrery.html", "search-index.js", "slides.html")
 
@@ -66,6 +67,9 @@ def without_solutions(site: Path, orrery: list[str]) -> dict[str, bytes | None]:
     # The book links to source files, among them the functions that students write.
     out |= dict.fromkeys(page.relative_to(site).as_posix() for page in site.glob("source/**/*.html"))
     out[TEXTS] = packed(texts)
-    for page in site.glob("labs/*.html"):
-        out[f"labs/{page.name}"] = FOLDED_ANSWER.sub(b"", page.read_bytes())
+    for page in site.rglob("*.html"):
+        name = page.relative_to(site).as_posix()
+        if name not in out:
+            text = LINK_TO_WITHHELD.sub(b"", page.read_bytes())
+            out[name] = FOLDED_ANSWER.sub(b"", text) if name.startswith("labs/") else text
     return out

@@ -1,4 +1,4 @@
-"""Living: a class whose students have a cluster of their own in the page; the server keeps their lines.
+"""Living: a class whose students have a cluster of their own in the page; the server keeps their work.
 
 used by: start.py
 ideas:   the browsers do the work. This side hands out files, writes down what each student did, and tells the teacher
@@ -8,6 +8,7 @@ ideas:   the browsers do the work. This side hands out files, writes down what e
 
 from __future__ import annotations
 
+import asyncio
 import hashlib
 import json
 import mimetypes
@@ -17,17 +18,21 @@ from pathlib import Path
 from typing import Any
 
 from aiohttp import web
-from answers import top_of
+from answers import page, top_of
 from bounded_json import parse_json
-from checks import Checks
+from checks import Checks, functions
 from classroom import Classroom
-from kept import read_json, write_whole
-from notebook import Notebook
+from kept import FUNCTIONS, RECORD, read_json, write_whole
+from members import languages, vetted
+from notebook import Notebook, read_lines
+from portfolio import Portfolio
 from results import Results
 from roster import Roster, Student, Trouble
 from tiles import place_words, tile
+from versions import version_in
 
 FOR_EVERYONE = "for-everyone.json"
+WITHHELD = "A graded class does not serve this page, because it shows solutions of the labs."
 LOOKS = 10  # seconds since the teacher's page has asked last
 
 # WebAssembly is compiled in the page, and in the worker that has these headers of its own.
@@ -39,7 +44,7 @@ SAFE = (
 
 # What a class adds to the page.
 STYLES = ("class.css",)
-SCRIPTS = ("class.js", "code_saver.js", "function.js", "member.js", "unsent_work.js")
+SCRIPTS = ("class.js", "function.js", "member.js", "work_upload.js")
 
 
 class Living(Classroom):
@@ -62,6 +67,7 @@ class Living(Classroom):
                 self._files[str(one.relative_to(site))] = one
         self._fingerprint = self._fingerprint_of("orrery.wasm.gz", "orrery.html", "texts.json.gz")
         self._notebooks: dict[int, Notebook] = {}
+        self._portfolios: dict[int, Portfolio] = {}
         self._visit = read_json(roster.folder / FOR_EVERYONE)
 
     def _fingerprint_of(self, *names: str) -> str:
@@ -74,16 +80,21 @@ class Living(Classroom):
 
     def notebook(self, student: Student) -> Notebook:
         if student.seat not in self._notebooks:
-            home = self.roster.home(student)
-            self._notebooks[student.seat] = Notebook(home, self.roster.is_graded)
+            self._notebooks[student.seat] = Notebook(self.roster.home(student))
         return self._notebooks[student.seat]
+
+    def portfolio(self, student: Student) -> Portfolio:
+        if student.seat not in self._portfolios:
+            self._portfolios[student.seat] = Portfolio(self.roster.home(student), self.roster.is_graded)
+        return self._portfolios[student.seat]
 
     def tile(self, student: Student, now: float) -> dict[str, Any]:
         return tile(student, self.notebook(student), now)
 
-    def home(self, student: Student) -> Path:
-        self.notebook(student).settle()
-        return super().home(student)
+    async def home(self, student: Student) -> Path:
+        portfolio = self.portfolio(student)
+        await asyncio.to_thread(portfolio.settle, portfolio.unsettled(), self.results.orrery, student.record_id())
+        return portfolio.home
 
     async def let_go(self, student: Student) -> None:
         self._notebooks.pop(student.seat, None)
@@ -92,7 +103,7 @@ class Living(Classroom):
 
     def page_for(self, request: web.Request, kind: str) -> web.Response:
         """`kind`: work, or look at somebody's."""
-        text = (self.site / "index.html").read_text("utf-8")
+        text = (self._replaced.get("index.html") or (self.site / "index.html").read_bytes()).decode()
         base = f'<base href="{top_of(request)}living/">'
         text = text.replace("<head>", f"<head>{base}", 1)
         text = text.replace("<body>", f'<body data-class="{kind}">', 1)
@@ -111,8 +122,10 @@ class Living(Classroom):
 
     async def see_file(self, request: web.Request) -> web.StreamResponse:
         name = request.match_info["name"]
-        if name not in self._files or self._replaced.get(name, b"") is None:
+        if name not in self._files:
             raise web.HTTPNotFound
+        if self._replaced.get(name, b"") is None:
+            return page(request, "sorry.html", 404, words=WITHHELD)
         # What is packed stays so: the page unpacks it itself.
         kind = mimetypes.guess_type(name)[0] if not name.endswith(".gz") else None
         headers = {
@@ -137,55 +150,58 @@ class Living(Classroom):
         return self.page_for(request, "work")
 
     async def seat_kept(self, request: web.Request) -> web.StreamResponse:
-        return self._kept(self.owner(request))
-
-    def _kept(self, student: Student) -> web.Response:
-        self.notebook(student).carry_over(self._fingerprint, student.record_id())
-        kept = self.notebook(student).kept()
-        own = {"title": student.title(), "id": student.record_id(), "site": self._fingerprint}
-        return web.json_response({**kept, **own, "visit": self._visit_for(student)})
+        """All that a page needs to go on, even if this server then goes away."""
+        student = self.owner(request)
+        versions = self.portfolio(student).versions
+        who = {"owner": student.owner, "id": student.record_id(), "shown": self.notebook(student).shown}
+        code = {"functions": functions(), "languages": languages(), "best": read_json(self.roster.home(student) / FUNCTIONS)}
+        work = {"work": versions.since(None, set()), "since": versions.mark}
+        return web.json_response({**who, **code, **work, "site": self._fingerprint, "visit": self._visit_for(student)})
 
     def _visit_for(self, student: Student) -> str | None:
         """The teacher is there already."""
         return self._visit.get("id") if student.seat else None
 
-    async def seat_lines(self, request: web.Request) -> web.StreamResponse:
+    async def sync(self, request: web.Request) -> web.StreamResponse:
+        """Takes the page's new work and what it shows, and gives it the work of the student's other pages."""
         student = self.owner(request)
         said = await said_in(request)
-        notebook = self.notebook(student)
+        portfolio, notebook = self.portfolio(student), self.notebook(student)
+        sent = said.get("work", [])
         try:
-            have = notebook.take(said)
+            has_acted, refused = portfolio.take(sent)
+        except (ValueError, TypeError):
+            raise web.HTTPBadRequest from None
+        news = portfolio.versions.since(said.get("since"), {version_in(one).key for one in sent})
+        out: dict[str, Any] = {"work": news, "since": portfolio.versions.mark, "refused": refused}
+        try:
+            out["have"] = notebook.take(said)
         except Trouble as trouble:
-            return web.json_response({"trouble": str(trouble)})
-        looks = time.time() - notebook.looked_at < LOOKS
-        return web.json_response(
-            {"have": have, "looks": looks, "visit": self._visit_for(student)}
-        )
-
-    async def seat_unsent(self, request: web.Request) -> web.StreamResponse:
-        """Takes the work that the student's browser kept while this server was down."""
-        notebook = self.notebook(self.owner(request))
-        notebook.take_unsent(await said_in(request), self._fingerprint)
-        return web.json_response({})
+            out["trouble"] = str(trouble)
+        if has_acted:
+            notebook.acted_at = time.time()
+        return web.json_response({**out, "looks": time.time() - notebook.looked_at < LOOKS, "visit": self._visit_for(student)})
 
     async def see_visit(self, request: web.Request) -> web.StreamResponse:
         """The run to which the teacher has brought everyone."""
         self.owner(request)
         return web.json_response({"lines": self._visit.get("lines", [])})
 
-    async def see_function(self, request: web.Request) -> web.StreamResponse:
-        """As the student has left it; or the program."""
-        home = self.roster.home(self.owner(request))
-        return web.json_response(self.checks.kept(home, request.query.get("lab", "")))
+    async def see_best(self, request: web.Request) -> web.StreamResponse:
+        """The best points of the student's code, by lab."""
+        return web.json_response(read_json(self.roster.home(self.owner(request)) / FUNCTIONS))
+
+    async def vet(self, request: web.Request) -> web.StreamResponse:
+        """Refuses a program's files if no check would take them."""
+        self.owner(request)
+        vetted((await said_in(request)).get("files"))
+        return web.json_response({})
 
     async def check(self, request: web.Request) -> web.StreamResponse:
         """What the student has written, compiled and tried."""
         home = self.roster.home(self.owner(request))
         said = await said_in(request)
         lab = str(said.get("lab", ""))
-        if said.get("only_keep"):
-            self.checks.keep(home, lab, said)
-            return web.json_response({})
         return web.json_response(await self.checks.check(home, lab, said))
 
     async def checked(self, request: web.Request) -> web.StreamResponse:
@@ -203,7 +219,12 @@ class Living(Classroom):
         return self.page_for(request, "look")
 
     async def student_kept(self, request: web.Request) -> web.StreamResponse:
-        return self._kept(self.looked_at(request))
+        student = self.looked_at(request)
+        notebook = self.notebook(student)
+        lines = notebook.lines_for(self._fingerprint, read_json(await self.home(student) / RECORD))
+        # What the teacher does beside the student's run is the teacher's own.
+        own = {"owner": self.roster.teacher.owner, "id": ""}
+        return web.json_response({**own, "title": student.title(), "lines": lines, "count": notebook.count})
 
     async def student_news(self, request: web.Request) -> web.StreamResponse:
         """How far the student is: whoever looks fetches what is new."""
@@ -223,11 +244,11 @@ class Living(Classroom):
             raise Trouble(
                 "Open a lab or a cluster in your own window first: its run is what the students will see."
             )
-        lines = own.kept()["lines"]
+        lines = read_lines(own.home)
         self._visit = {"id": secrets.token_hex(8), "lines": lines}
         write_whole(self.roster.folder / FOR_EVERYONE, json.dumps(self._visit))
         now = time.time()
-        here = [one for one in self.roster.students if self.notebook(one).is_here(now)]
+        here = [one for one in self.roster.seated() if self.notebook(one).is_here(now)]
         return web.json_response({"gathered": len(here)})
 
     def seats(self) -> list[web.RouteDef]:
@@ -235,12 +256,12 @@ class Living(Classroom):
         out: list[web.RouteDef] = []
         for own in ("/seat/{key}", "/class/{key}/0"):
             out += [
-                web.post(own + "/lines", self.seat_lines),
-                web.post(own + "/unsent", self.seat_unsent),
+                web.post(own + "/sync", self.sync),
                 web.get(own + "/", self.see_seat),
                 web.get(own + "/kept", self.seat_kept),
                 web.get(own + "/visit", self.see_visit),
-                web.get(own + "/function", self.see_function),
+                web.get(own + "/best", self.see_best),
+                web.post(own + "/vet", self.vet),
                 web.post(own + "/function", self.check),
                 web.get(own + "/checked", self.checked),
             ]

@@ -7,18 +7,18 @@ ideas:   a student has one program for all eight labs: a folder with a file `sta
 
 from __future__ import annotations
 
+import functools
 import re
 import shlex
 import shutil
 from pathlib import Path
 from typing import Any
 
-from kept import read_json, write_whole
+from kept import write_whole
 from places import LABS
 from roster import Trouble
 
 PROGRAM = "program"  # the folder
-LANGUAGE = "language.json"  # beside it
 HAND_OUT = LABS / "21-it-answers" / "hand-out"
 MOST_FILES = 30
 MOST_BYTES = 500_000
@@ -42,19 +42,11 @@ def has_tools(files: dict[str, str]) -> bool:
     return all(one.startswith("./") or shutil.which(one) for one in words)
 
 
+@functools.cache
 def languages() -> dict[str, dict[str, str]]:
     """By name: the smallest member, as it's handed out."""
     all_ = {one.name: files_in(one) for one in sorted(HAND_OUT.glob("*/"))}
     return {name: files for name, files in all_.items() if has_tools(files)}
-
-
-def kept_member(home: Path) -> dict[str, Any]:
-    """What was written last; without files: nothing yet."""
-    return {
-        "languages": languages(),
-        "language": read_json(home / LANGUAGE).get("language", ""),
-        "files": files_in(home / PROGRAM),
-    }
 
 
 def write_files(folder: Path, files: dict[str, str]) -> None:
@@ -67,8 +59,7 @@ def write_files(folder: Path, files: dict[str, str]) -> None:
         write_whole(folder / name, text)
 
 
-def keep_member(home: Path, said: dict[str, Any]) -> Path:
-    files = said.get("files")
+def vetted(files: Any) -> dict[str, str]:
     if not isinstance(files, dict) or not isinstance(files.get("start"), str):
         raise Trouble("A program needs a file `start`, whose last line is the command that starts one cluster member.")
     if (
@@ -83,8 +74,4 @@ def keep_member(home: Path, said: dict[str, Any]) -> Path:
             raise Trouble(
                 f"{name[:60]}: a file name may contain only letters, digits, dots and dashes."
             )
-    folder = home / PROGRAM
-    write_files(folder, files)
-    language = str(said.get("language", ""))[:20]
-    write_whole(home / LANGUAGE, f'{{"language": "{language if language.isalpha() else ""}"}}')
-    return folder
+    return files

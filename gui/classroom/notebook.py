@@ -1,40 +1,26 @@
-"""Notebook: what a student's page has told: the lines of the run, the labs' record, and what is shown.
+"""Notebook: what a student's page shows: the lines of its run, and its place in the lab. The work itself is in portfolio.py.
 
 used by: living.py
-ideas:   a run is its lines, since the same lines lead to the same world; so a few kilobytes bring any moment back. They
-         come in chapters: a lab or a cluster that was begun. Each line is on disk before the page hears that it has
-         come, and a line that comes twice is taken once, so nothing is lost when one of the two ends.
+ideas:   a run is its lines, since the same lines lead to the same world; so a few kilobytes show the teacher any moment. They
+         come in chapters: a lab or a cluster that was begun. A line that comes twice is taken once.
 format:  gui/classroom/FORMAT.md
 """
 
 from __future__ import annotations
 
-import contextlib
 import json
-import re
 import time
 from pathlib import Path
 from typing import Any
 
 from bounded_json import parse_json
-from earlier_release import back_up, open_lab_in, reopening, restore_overwritten
-from journal import Journal, attempts_in
-from kept import RECORD, TOO_LONG, append, encoded, read_json, write_whole
+from kept import TOO_LONG, append, encoded, read_json, write_whole
 from roster import Trouble
-from unsent_work import merged
 
 LINES = "run.jsonl"
-FACTS = "record.jsonl"  # of the record, not yet in it
 PLACE = "place.json"
-FREE_RUN = "last.orrery"  # the window's name for it, too
-LATE = "late.json"  # the last unsent work whose lines did not fit the chapter
-LEFT = "seat.json"  # where a window was left
 
 MOST_LINES = 8 << 20  # bytes
-MOST_RUN = 1 << 20
-MOST_RECORD = 8 << 20  # a semester of attempts has some hundred kilobytes
-MOST_FACTS = 1 << 16
-FACT = re.compile(r"[\w .-]{1,100}")
 HERE = 15  # seconds since the page has spoken last
 AWAY = 3600  # seconds after which a student begins a new sitting
 
@@ -53,11 +39,31 @@ SHOWN = {
 }
 
 
+def read_lines(home: Path) -> list[Any]:
+    """What a power cut has left half written isn't there."""
+    try:
+        text = (home / LINES).read_text("utf-8", "replace")
+    except OSError:
+        return []
+    out: list[Any] = []
+    # Not splitlines(), which also splits at U+2028 and U+0085 inside a value.
+    for line in text.split("\n"):
+        try:
+            out.append(parse_json(line))
+        except ValueError:
+            break
+    return out if out and isinstance(out[0], dict) else []
+
+
+def open_lab_in(lines: list[Any]) -> dict[str, Any] | None:
+    """Returns the request that opened the lab in which these lines end."""
+    turns = [one for one in lines if isinstance(one, dict) and one.get("ask") == "lab" and one.get("do") in ("open", "leave")]
+    return turns[-1] if turns and turns[-1]["do"] == "open" else None
+
+
 class Notebook:
-    def __init__(self, home: Path, is_graded: bool = False) -> None:
+    def __init__(self, home: Path) -> None:
         self.home = home
-        self._journal = Journal(home) if is_graded else None
-        self._record: dict[str, Any] | None = None  # for the journal
         self.chapter = ""
         self.count = 0  # of its lines
         self.shown: dict[str, Any] = {}
@@ -70,7 +76,7 @@ class Notebook:
         self._read()
 
     def _read(self) -> None:
-        lines = self._lines()
+        lines = read_lines(self.home)
         if lines:
             self._mend(lines)
             self.chapter = str(lines[0].get("chapter", ""))
@@ -81,21 +87,6 @@ class Notebook:
         self.part_since = float(place.get("since", self.acted_at))
         self.wrong_before = int(place.get("wrong", 0))
 
-    def _lines(self) -> list[Any]:
-        """What a power cut has left half written isn't there."""
-        try:
-            text = (self.home / LINES).read_text("utf-8", "replace")
-        except OSError:
-            return []
-        out: list[Any] = []
-        # Not splitlines(), which also splits at U+2028 and U+0085 inside a value.
-        for line in text.split("\n"):
-            try:
-                out.append(parse_json(line))
-            except ValueError:
-                break
-        return out if out and isinstance(out[0], dict) else []
-
     def _mend(self, lines: list[Any]) -> None:
         """The next line must not be added to half a one."""
         text = (self.home / LINES).read_bytes()
@@ -105,44 +96,17 @@ class Notebook:
         if text.count(b"\n") != len(lines) or not text.endswith(b"\n"):
             write_whole(self.home / LINES, as_lines(lines))
 
-    # -- what the page hears
+    # -- what the teacher's page hears
 
-    def carry_over(self, site: str, student: str) -> None:
-        """Makes the chapter safe to replay in the web app with this fingerprint (earlier_release.py)."""
-        lines = self._lines()
-        if lines and lines[0].get("site") == site:
-            return
-        self.settle()
-        is_restored = restore_overwritten(self.home)
-        self._record = None
+    def lines_for(self, site: str, record: dict[str, Any]) -> list[Any]:
+        """Presses such as "answer 2" could answer other questions in a web app with another fingerprint, so there a lab is
+        opened from its record."""
+        lines = read_lines(self.home)
         opened = open_lab_in(lines)
-        record = {**({"student": student} if student else {}), **read_json(self.home / RECORD)}
-        if not opened or not any(key.startswith(f"{opened.get('lab')} ") for key in record):
-            return
-        if opened is lines[-1] and "resume" not in opened and not is_restored:
-            return  # nothing was pressed yet
-        self._reopen(opened.get("lab"), record, site)
-
-    def _reopen(self, lab: Any, record: dict[str, Any], site: str) -> None:
-        """Replaces the chapter with one that opens the lab from the record."""
-        chapter = f"{self.chapter}~"
-        back_up(self.home / LINES)
-        again = reopening(lab, record, self.shown.get("part", 0))
-        write_whole(self.home / LINES, as_lines([{"chapter": chapter, "site": site}, again]))
-        self.chapter, self.count = chapter, 1
-
-    def kept(self) -> dict[str, Any]:
-        """All that is needed to go on; also where a window was at work before."""
-        self.settle()
-        run = self.home / FREE_RUN
-        small = run.is_file() and run.stat().st_size <= MOST_RUN
-        return {
-            "lines": self._lines(),
-            "record": read_json(self.home / RECORD),
-            "run": run.read_text("utf-8", "replace") if small else "",
-            "left": str(read_json(self.home / LEFT).get("lab", "")),
-            "shown": self.shown,
-        }
+        if not opened or lines[0].get("site") == site:
+            return lines
+        left = max(self.shown.get("part", 0) - 1, 0)
+        return [lines[0], {"ask": "lab", "do": "open", "lab": opened.get("lab"), "record": json.dumps(record), "left": left}]
 
     def is_here(self, now: float) -> bool:
         return now - self.heard_at < HERE
@@ -153,7 +117,7 @@ class Notebook:
     # -- what it says
 
     def take(self, said: dict[str, Any]) -> int:
-        """Gives how many lines of the chapter are here now; -1 = another page of the same student is at work."""
+        """Gives how many lines of the chapter are here now; -1 = the teacher sees another page of the same student."""
         now = time.time()
         if now - max(self.heard_at, self.acted_at) > AWAY:
             self.part_since = self.acted_at = now
@@ -161,57 +125,9 @@ class Notebook:
         have = self._take_lines(said, now)
         if have < 0:
             return have
-        if isinstance(said.get("record"), dict):
-            self._take_record(said["record"])
-        if isinstance(said.get("run"), str) and len(said["run"]) <= MOST_RUN:
-            write_whole(self.home / FREE_RUN, said["run"])
         if "shown" in said:
             self._take_shown(shown_in(said["shown"]), now)
         return have
-
-    def take_unsent(self, said: dict[str, Any], site: str) -> None:
-        """Takes what a closed page had not delivered, without replacing anything that has arrived since."""
-        if self._is_continued_by(said):
-            self.take(said)
-            return
-        self.settle()
-        before = read_json(self.home / RECORD)
-        record = merged(before, facts_in(said.get("record")))
-        if not self._has_lines_of(said):
-            write_whole(self.home / LATE, json.dumps(said))
-        run = said.get("run")
-        if isinstance(run, str) and len(run) <= MOST_RUN and not (self.home / FREE_RUN).exists():
-            write_whole(self.home / FREE_RUN, run)
-        if attempts_in(record) == attempts_in(before):
-            return
-        text = json.dumps(record, ensure_ascii=False, indent=1)
-        if len(text) > MOST_RECORD:
-            raise Trouble(TOO_LONG)
-        if self._journal:
-            self._journal.add(record)
-        (self.home / RECORD).parent.mkdir(parents=True, exist_ok=True)
-        write_whole(self.home / RECORD, text)
-        self._record = None
-        # Replaying the chapter would store its own record over the merged one.
-        if opened := open_lab_in(self._lines()):
-            self._reopen(opened.get("lab"), record, site)
-
-    def _stored_since(self, said: dict[str, Any]) -> list[Any] | None:
-        """Returns the stored lines from where the message's lines begin, or None if those belong elsewhere."""
-        begin = said.get("from")
-        if not isinstance(begin, int) or not isinstance(said.get("lines"), list):
-            return None
-        if said.get("chapter") == self.chapter:
-            return self._lines()[1 + begin :] if 0 <= begin <= self.count else None
-        return [] if begin == 0 and said.get("after") == [self.chapter, self.count] else None
-
-    def _is_continued_by(self, said: dict[str, Any]) -> bool:
-        stored = self._stored_since(said)
-        return stored is not None and said["lines"][: len(stored)] == stored
-
-    def _has_lines_of(self, said: dict[str, Any]) -> bool:
-        stored = self._stored_since(said)
-        return stored is not None and stored[: len(said["lines"])] == said["lines"]
 
     def _take_lines(self, said: dict[str, Any], now: float) -> int:
         chapter, begin, lines = said.get("chapter"), said.get("from"), said.get("lines")
@@ -223,7 +139,7 @@ class Notebook:
             if begin != 0:
                 return -1
             site = {"site": said["site"]} if isinstance(said.get("site"), str) else {}
-            text = as_lines([{"chapter": chapter, **site}, *lines])
+            text = as_lines([{"chapter": chapter, **site, "view": True}, *lines])
             if len(encoded(text)) > MOST_LINES:
                 raise Trouble(TOO_LONG)
             write_whole(self.home / LINES, text)
@@ -235,35 +151,6 @@ class Notebook:
             self.count += len(new)
             self.acted_at = now
         return self.count
-
-    def _take_record(self, facts: dict[str, Any]) -> None:
-        """A record is written as a whole, which takes ten times as long as a line: so that waits."""
-        own = facts_in(facts)
-        if self._journal:
-            if self._record is None:
-                self.settle()
-                self._record = read_json(self.home / RECORD)
-                self._journal.add(self._record)
-            self._record |= own
-            self._journal.add(self._record)
-        if append(self.home / FACTS, as_lines([own]), MOST_RUN) > MOST_FACTS:
-            self.settle()
-
-    def settle(self) -> None:
-        """What a grader reads is up to date."""
-        new = self.home / FACTS
-        if not new.is_file():
-            return
-        record = read_json(self.home / RECORD)
-        for line in new.read_text("utf-8", "replace").split("\n"):
-            with contextlib.suppress(ValueError, TypeError):
-                record.update(parse_json(line))
-        text = json.dumps(record, ensure_ascii=False, indent=1)
-        if len(text) > MOST_RECORD:
-            return  # what has no room stays where it is
-        (self.home / RECORD).parent.mkdir(parents=True, exist_ok=True)
-        write_whole(self.home / RECORD, text)
-        new.unlink()
 
     def _take_shown(self, shown: dict[str, Any], now: float) -> None:
         if not shown.get("visits") and part_of(shown) != part_of(self.shown):
@@ -282,12 +169,6 @@ class Notebook:
                 "wrong": self.wrong_before,
             }
             write_whole(self.home / PLACE, json.dumps(place))
-
-
-def facts_in(said: Any) -> dict[str, Any]:
-    """Returns the entries that a lab record can have."""
-    facts = said if isinstance(said, dict) else {}
-    return {name: value for name, value in facts.items() if FACT.fullmatch(name) and isinstance(value, (str, int))}
 
 
 def part_of(shown: dict[str, Any]) -> tuple[Any, Any]:

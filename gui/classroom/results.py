@@ -147,7 +147,7 @@ class Results:
     def __init__(self, orrery: list[str], has_checks: bool = True, credit: str = "right") -> None:
         """`orrery`: the program, as it is called. `has_checks`: functions are tried by the class, and nobody else writes
         files into a student's folder. `credit`: the answers that earn points."""
-        self._orrery = orrery
+        self.orrery = orrery
         self._credit = [] if credit == "right" else ["--credit", credit]
         self._has_checks = has_checks
         self._graded: dict[tuple[str, int], tuple[bytes, list[str]]] = {}
@@ -239,7 +239,7 @@ class Results:
             known = {name: one.score(lab) for name, one in works.items()}
             scores.write_text(json.dumps({k: v for k, v in known.items() if v}))
             grading = await asyncio.create_subprocess_exec(
-                *[*self._orrery, "grade", "--class", str(hand_ins), what, str(to)],
+                *[*self.orrery, "grade", "--class", str(hand_ins), what, str(to)],
                 *self._credit,
                 *["--count", count, "--code-scores", str(scores), "--", lab],
                 stdout=asyncio.subprocess.PIPE,

@@ -11,7 +11,7 @@ import hmac
 import json
 import os
 import secrets
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -33,6 +33,8 @@ class Student:
     key: str
     name: str = ""
     id: str = ""  # an e-mail address or student number, for marks
+    owner: str = field(default_factory=lambda: secrets.token_hex(8))  # what browsers keep the work under; it never changes
+    is_freed: bool = False  # has no seat and no link, but is still in the results
 
     def title(self) -> str:
         return self.name or (f"Seat {self.seat}" if self.seat else "Your teacher")
@@ -68,6 +70,8 @@ def student_in(kept: dict[str, Any]) -> Student:
     out = Student(int(kept["seat"]), str(kept["key"]))
     out.name = plain_name(str(kept.get("name") or ""))
     out.id = plain_name(str(kept.get("id") or ""))
+    out.owner = str(kept.get("owner") or out.owner)
+    out.is_freed = bool(kept.get("is_freed"))
     return out
 
 
@@ -104,7 +108,7 @@ class Roster:
 
     def save(self) -> None:
         """Whole or not at all, so that a full disk loses no link."""
-        self._by_key = {digest(one.key): one for one in self.students}
+        self._by_key = {digest(one.key): one for one in self.seated()}
         beside = self._file().with_suffix(".new")
         words = {
             "teacher": asdict(self.teacher),
@@ -131,12 +135,18 @@ class Roster:
             one.key = new_key()
         self.save()
 
-    def add(self, name: str, id: str = "") -> Student:
-        if len(self.students) >= self.seats:
+    def seated(self) -> list[Student]:
+        return [one for one in self.students if not one.is_freed]
+
+    def _check_room(self) -> None:
+        if len(self.seated()) >= self.seats:
             raise Trouble(
                 f"All {self.seats} seats of this class are taken. The teacher can add more: "
                 f"orrery classroom --students {self.seats + 1}"
             )
+
+    def add(self, name: str, id: str = "") -> Student:
+        self._check_room()
         taken = {one.seat for one in self.students}
         seat = next(i for i in range(1, len(taken) + 2) if i not in taken)
         student = Student(seat, new_key(), plain_name(name), plain_name(id))
@@ -156,17 +166,16 @@ class Roster:
         student.id = plain_name(id)
         self.save()
 
-    def free(self, student: Student) -> Path:
-        """Somebody else may have the seat. What was done there is put aside: gives its new place."""
-        home = self.home(student)
-        aside = self.folder / "freed"
-        aside.mkdir(mode=0o700, exist_ok=True)
-        names = (f"{home.name}-{i}" for i in range(1, 1 << 30))
-        to = next(aside / name for name in names if not (aside / name).exists())
-        home.rename(to)
-        self.students.remove(student)
+    def free(self, student: Student) -> None:
+        """Somebody else may join instead. The student's work stays where it is."""
+        student.is_freed = True
+        self.new_link(student)
+
+    def seat_again(self, student: Student) -> None:
+        if student.is_freed:
+            self._check_room()
+        student.is_freed = False
         self.save()
-        return to
 
     def find(self, key: str) -> Student | None:
         return self._by_key.get(digest(key))

@@ -133,7 +133,7 @@ def greet(url: str, roster: Roster) -> None:
 
 
 def own_seat(roster: Roster) -> Student:
-    return roster.students[0] if roster.students else roster.add("")
+    return roster.seated()[0] if roster.seated() else roster.add("")
 
 
 def why_not(error: OSError, given: argparse.Namespace) -> str:

@@ -142,7 +142,7 @@ class Windows(Classroom):
                 "Open your own window first: its run is what the students will see."
             )
         count = 0
-        for student in self.roster.students:
+        for student in self.roster.seated():
             desk = self.desk(student)
             if not desk.is_up():
                 continue

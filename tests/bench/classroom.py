@@ -74,7 +74,7 @@ class Screen:
 
 
 async def study(session, door, seconds, times):
-    async with session.post(door, data={"name": ""}) as answer:
+    async with session.post(door, data={"name": f"Student {id(asyncio.current_task())}"}) as answer:
         seat = answer.url
     async with session.ws_connect(seat.join(URL("screen")), max_msg_size=0) as socket:
         screen = Screen(socket)

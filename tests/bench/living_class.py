@@ -81,11 +81,12 @@ class Student:
         shown = {"lab": "a lab", "number": 1, "part": 1, "members": members}
         shown |= {"told": f"Entry {count} is on 3 of 3 disks.", "done": [False] * 4}
         said = {"chapter": "a", "from": self.sent, "lines": self.lines[self.sent :]}
-        record = {"first-watch 1 lines": "\n".join(self.lines[-20:])}
+        record = json.dumps({"first-watch 1 lines": "\n".join(self.lines[-20:])})
+        work = {"kind": "record", "name": "first-watch", "writer": "a", "clock": {"a": count}, "time": count, "value": record}
         began = time.monotonic()
         try:
-            message = {**said, "shown": shown, "record": record}
-            async with self.web.post(f"{self.seat}lines", json=message) as answer:
+            message = {**said, "shown": shown, "work": [work]}
+            async with self.web.post(f"{self.seat}sync", json=message) as answer:
                 self.sent = (await answer.json())["have"]
                 self.waits.append(time.monotonic() - began)
         except ClientError:

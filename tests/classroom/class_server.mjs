@@ -27,3 +27,9 @@ export async function come(door, name) {
   const answer = await fetch(door, { method: 'POST', body: new URLSearchParams({ name }), redirect: 'manual' });
   return { status: answer.status, seat: answer.status === 303 ? new URL(answer.headers.get('location'), door).href : '' };
 }
+
+// The values of the versions of one kind that the server has of a student.
+export async function workAt(seat, kind) {
+  const { work } = await (await fetch(`${seat}kept`)).json();
+  return work.filter((one) => one.kind === kind && one.value !== null).map(({ value }) => value);
+}

@@ -72,6 +72,7 @@ class Case(unittest.IsolatedAsyncioTestCase):
 
     async def come(self, name=""):
         """Gives the address of the seat."""
+        name = name or f"Student {len(self.roster.students) + 1}"
         answer = await self.web.post(
             f"/join/{self.roster.door}", data={"name": name}, allow_redirects=False
         )

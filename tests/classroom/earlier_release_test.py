@@ -1,9 +1,9 @@
-"""Tests that a class folder keeps its students' attempts when another release serves it."""
+"""Tests that a class folder of an earlier release, or of a remote desktop, opens with all its work."""
 
 import json
 import unittest
 
-from living_test import LAB, SHOWN, Case
+from living_test import LAB, SHOWN, Case, version
 
 # isort: split
 # living_test skips without aiohttp, and puts the server's modules on the path.
@@ -21,30 +21,70 @@ class EarlierRelease(Case):
         self.seat = await self.come("Student")
         self.home = self.roster.home(self.roster.students[0])
 
-    async def test_old_presses_are_not_replayed_but_backed_up(self):
-        await self.say(self.seat, 0, PRESSES, record=OLD, shown=SHOWN)
-        before = (self.home / "run.jsonl").read_bytes()
-        await self.start()
-        for _ in range(2):
-            _, *lines = (await self.kept(self.seat))["lines"]
-            self.assertEqual([one["do"] for one in lines], ["open"])
-            self.assertLessEqual(OLD.items(), json.loads(lines[0]["record"]).items())
-        self.assertEqual([one.read_bytes() for one in self.home.glob("run.jsonl.before-*")], [before])
+    def write(self, name, *values):
+        (self.home / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.home / name).write_text("".join(one if isinstance(one, str) else json.dumps(one) + "\n" for one in values))
 
-    async def test_presses_are_replayed_until_the_labs_change(self):
-        await self.say(self.seat, 0, PRESSES, record=NEW, site=(await self.kept(self.seat))["site"])
+    async def work(self):
         await self.start()
-        self.assertEqual((await self.kept(self.seat))["lines"][1:], PRESSES)
-        (self.folder / "site/texts.json.gz").write_bytes(b"another edition")
+        all_ = (await self.kept(self.seat))["work"]
+        by_subject = {f"{one['kind']} {one['name']}": one["value"] for one in all_}
+        self.assertEqual(len(by_subject), len(all_))
+        return by_subject
+
+    async def test_the_record_has_its_last_updates_and_its_place(self):
+        self.write(RECORD, OLD)
+        self.write("record.jsonl", {"voting 1 lines": "step\n"})
+        self.write("run.jsonl", {"chapter": "c"}, *PRESSES)
+        self.write("place.json", {"shown": SHOWN})
+        for _ in range(2):
+            work = await self.work()
+            self.assertEqual(json.loads(work["record first-watch"]), OLD)
+            self.assertEqual(json.loads(work["record voting"]), {"format": 2, "voting 1 lines": "step\n"})
+            self.assertEqual((work["note open"], work["note left first-watch"]), ({"lab": "first-watch"}, 1))
+
+    async def test_the_teacher_does_not_replay_presses_of_another_web_app(self):
+        self.write(RECORD, OLD)
+        self.write("run.jsonl", {"chapter": "c", "site": "other"}, *PRESSES)
         await self.start()
-        self.assertEqual(len((await self.kept(self.seat))["lines"][1:]), 1)
+        (opening,) = await self.lines()
+        self.assertEqual(json.loads(opening["record"]), OLD)
+
+    async def test_runs_and_code_outlive_the_next_chapter(self):
+        self.write("run.jsonl", {"chapter": "c"}, '"put a 1"\n')
+        self.write("last.orrery", "a run")
+        self.write("vote.cc", "a function")
+        self.write("program/start", "node node.js")
+        self.write("language.json", {"language": "javascript"})
+        self.write("seat.json", {"lab": "02-crash-and-cut"})
+        await self.start()
+        await self.say(self.seat, 0, ["put b 1"])
+        self.assertEqual(await self.work(), {
+            "draft chapter-c": {"name": "Your cluster", "lines": ["put a 1"]},
+            "draft last": {"name": "Your cluster", "text": "a run"},
+            "function voting": {"file": "vote.cc", "code": "a function"},
+            "program javascript": {"start": "node node.js"},
+            "note language": "javascript",
+            "note last": "crash-and-cut",
+            "note open": {"draft": "chapter-c"},
+        })
+
+    async def test_a_run_that_the_student_has_discarded_does_not_return(self):
+        self.write("last.orrery", "a run")
+        (stored,) = (await self.kept(self.seat))["work"]
+        await self.send(self.seat, version("draft", "last", None, a=1, **stored["clock"]))
+        self.assertEqual(await self.work(), {"draft last": None})
+
+    async def test_a_damaged_record_is_put_aside(self):
+        self.write(RECORD, '{"first-watch 1 li')
+        self.assertEqual(await self.work(), {})
+        self.assertEqual([one.read_text() for one in (self.home / RECORD).parent.iterdir()], ['{"first-watch 1 li'])
 
     async def test_the_journal_restores_an_overwritten_attempt_before_the_later_one(self):
         for record in (OLD, NEW):
             Journal(self.home).add(record)
-            await self.say(self.seat, 0, PRESSES, record=record)
-        await self.start()
-        record = (await self.kept(self.seat))["record"]
+        self.write(RECORD, OLD | NEW)
+        record = json.loads((await self.work())["record first-watch"])
         self.assertLessEqual(NEW.items(), record.items())
         self.assertEqual(record["first-watch 1 lines before 1"], OLD["first-watch 1 lines"])
         self.assertNotIn("first-watch 1 edition before 1", record)

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Browser } from '../page/browser.mjs';
-import { come, end, startClass } from './class_server.mjs';
+import { come, end, startClass, workAt } from './class_server.mjs';
 
 const [chromium, orrery, pictures] = process.argv.slice(2);
 const kPort = 18860;
@@ -62,7 +62,7 @@ async function replayLostPoint(coder) {
   const see = '[...document.querySelectorAll("#sheet button")].find((one) => /^Replay the failure/.test(one.textContent))';
   const [, steps] = (await coder.ask(`${see}.textContent`)).match(/(\d+) step/);
   await coder.click('#sheet button', 'Replay the failure');
-  await coder.until('/This cluster runs your function/.test(document.querySelector("#class-bar")?.textContent)');
+  await coder.until('/This cluster runs your function/.test(document.querySelector("#visit-bar")?.textContent)');
   await coder.settle();
   await look(coder, '5-before-it-fails');
   const said = [];
@@ -73,7 +73,7 @@ async function replayLostPoint(coder) {
   await look(coder, '6-failed');
   console.log(said.join('\n'));
   assert.match(said.at(-1), /votes? for|voted/);
-  await coder.click('#class-bar button', 'Back to your code');
+  await coder.click('#visit-bar button', 'Back to your code');
   await coder.until('Boolean(document.querySelector("#sheet .editor"))');
   console.log('ok: a lost point plays to its end with the function in the cluster');
 }
@@ -138,13 +138,13 @@ try {
   await desk.type('crash n1');
   await until('the class knows where the teacher is', async () => (await (await fetch(`${teacher}news`)).json()).own === 'a cluster');
   // The page uploads its lines after a short delay, and the students get what the server has.
-  await until('and has the crash', async () => (await (await fetch(`${teacher}0/kept`)).json()).lines.includes('crash n1'));
+  await until('and has the crash', async () => readFileSync(join(folder, 'seats/00/run.jsonl'), 'utf8').includes('crash n1'));
   await post(`${teacher}gather`);
-  await page.until('/teacher\'s run/.test(document.querySelector("#class-bar")?.textContent)');
+  await page.until('/teacher\'s run/.test(document.querySelector("#visit-bar")?.textContent)');
   await page.until(`document.querySelector('#told').textContent === ${JSON.stringify(await told(desk))}`);
   await page.settle();
   await look(page, '3-gathered');
-  await page.click('#class-bar button', 'Back to mine');
+  await page.click('#visit-bar button', 'Back to mine');
   await page.until('Boolean(document.querySelector(".task"))');
   console.log('ok: everyone was at the teacher\'s state, and is back');
 
@@ -157,7 +157,8 @@ try {
   assert.equal(await told(desk), crashed);
   await desk.type('restart n1');
   const restarted = [await told(desk), await desk.text('#where')];
-  await until('the class has the earlier run again', async () => (await (await fetch(`${teacher}0/kept`)).json()).lines.includes('restart n1'));
+  await until('the class has the earlier run again', async () => readFileSync(join(folder, 'seats/00/run.jsonl'), 'utf8').includes('restart n1'));
+  await until('and its draft', async () => (await workAt(`${teacher}0/`, 'draft')).some(({ text }) => text.includes('restart n1')));
   await desk.go(`${teacher}0/`);
   await desk.settle();
   assert.deepEqual([await told(desk), await desk.text('#where')], restarted);

@@ -12,7 +12,7 @@ import unittest
 from pathlib import Path
 from typing import Any
 
-from living_test import Case
+from living_test import Case, version
 
 # isort: split
 # living_test skips without aiohttp, and puts the server's modules on the path.
@@ -36,6 +36,9 @@ class Graded(Case):
         texts = {SCRIPT: (LABS.parent / SCRIPT).read_text("utf-8")}
         (site / "texts.json.gz").write_bytes(gzip.compress(json.dumps(texts).encode()))
         (site / "orrery.html").write_text("the labs again")
+        (site / "slides.html").write_text("the bugs explained")
+        links = '<a href="labs/index.html">Labs</a><a href="source/index.html">Source</a><a href="slides.html">Slides</a>'
+        (site / "manual.html").write_text(links)
         self.roster = Roster(self.folder / "class", 5)
         self.roster.is_graded = True
         replaced = without_solutions(site, [ORRERY])
@@ -53,6 +56,9 @@ class Graded(Case):
         record: dict[str, Any] = json.loads(file.read_text("utf-8"))
         return record
 
+    async def hand_in(self, seat: str, record: dict[str, Any], **clock: int) -> None:
+        await self.send(seat, version("record", "first-watch", json.dumps(record), **clock))
+
     async def results(self, lab: str) -> list[str]:
         table = await (await self.web.get(f"{self.teacher}/results?lab={lab}")).json()
         return list(table[1])
@@ -69,6 +75,16 @@ class Graded(Case):
         self.assertNotIn(SOLUTION, script)
         self.assertEqual((await self.web.get("/living/orrery.html")).status, 404)
 
+    async def test_what_is_withheld_is_not_offered_and_says_why(self) -> None:
+        self.assertEqual(await (await self.web.get("/living/manual.html")).text(), '<a href="labs/index.html">Labs</a>')
+        self.assertIn("A graded class does not serve this page", await (await self.web.get("/living/slides.html")).text())
+
+    async def test_a_damaged_record_costs_nothing_else(self) -> None:
+        seat = await self.come("Anna")
+        await self.hand_in(seat, self.record_of("1", "answer 2" + SOLUTION), a=1)
+        await self.hand_in(seat, {"first-watch 2 tried": "many"}, b=1)
+        self.assertEqual((await self.results("first-watch"))[2], "1")
+
     async def test_of_the_bundles_one_page_only_the_core_is_served(self) -> None:
         site, core = self.folder / "site", b'<script id="core-code" type="text/plain">core</script>'
         (site / "orrery.wasm.gz").unlink()
@@ -77,15 +93,15 @@ class Graded(Case):
 
     async def test_what_was_received_cannot_be_taken_back(self) -> None:
         seat = await self.come("Anna")
-        await self.say(seat, 0, [], record=self.record_of("1", "answer 2\n"))
+        await self.hand_in(seat, self.record_of("1", "answer 2\n"), a=1)
         honest = self.record_of("1", "answer 2" + SOLUTION)
-        await self.say(seat, 0, [], record=honest)
+        await self.hand_in(seat, honest, a=2)
         journal = self.folder / "class/seats/01/journal.jsonl"
         before = journal.read_text("utf-8")
         self.assertEqual([json.loads(one)["attempt"] for one in before.splitlines()], [1, 1])
         self.assertEqual((await self.results("first-watch"))[2:5], ["1", "13", ""])
 
-        await self.say(seat, 0, [], record={"first-watch 1 lines": "answer 1" + SOLUTION})
+        await self.hand_in(seat, {**honest, "first-watch 1 lines": "answer 1" + SOLUTION}, a=3)
         await self.start()
 
         row = await self.results("first-watch")
@@ -95,7 +111,7 @@ class Graded(Case):
 
     async def test_the_folder_keeps_the_credit_for_any_answer(self) -> None:
         seat = await self.come("Anna")
-        await self.say(seat, 0, [], record=self.record_of("1", "answer 2\n"))
+        await self.hand_in(seat, self.record_of("1", "answer 2\n"), a=1)
         for credit, points in (("right", 0), ("any", 1)):
             self.roster.credit = credit
             self.roster.save()

@@ -19,6 +19,14 @@ class Joining(Case):
         self.assertIn(seats[1], await self.offered())
         self.assertEqual(len(self.roster.students), 2)
 
+    async def test_a_refused_name_takes_no_seat_and_keeps_the_form(self):
+        await self.come("Student A")
+        for name, status in ((" \u200b", 400), ("student a", 409)):
+            answer = await self.web.post(f"/join/{self.roster.door}", data={"name": name, "id": 'a"@example.org'})
+            self.assertEqual(answer.status, status)
+            self.assertIn('value="a&quot;@example.org"', await answer.text())
+        self.assertEqual(len(self.roster.students), 1)
+
     async def test_a_revoked_link_and_another_browser_get_no_offer(self):
         await self.come("Student A")
         self.roster.new_link(self.roster.students[0])

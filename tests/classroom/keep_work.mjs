@@ -8,11 +8,12 @@ import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { Browser } from '../page/browser.mjs';
-import { come, end, startClass } from './class_server.mjs';
+import { come, end, startClass, workAt } from './class_server.mjs';
 
 const [chromium, site, program, pictures] = process.argv.slice(2);
 const kPort = 18863;
 const kMayLeave = 'dispatchEvent(new Event("beforeunload", { cancelable: true }))';
+const kAllUploaded = '!Object.keys(localStorage).some((key) => / record /.test(key))';
 let folder, lesson, page;
 
 beforeEach(async () => {
@@ -37,7 +38,7 @@ async function serve(...flags) {
 const picture = async (name) => pictures && writeFileSync(join(pictures, `${name}.png`), await page.driver.shot());
 const shows = (selector, words) => page.until(`document.querySelector(${JSON.stringify(selector)})?.textContent.includes(${JSON.stringify(words)})`);
 const points = async () => (await (await fetch(`${lesson.teacher}results?lab=zuyue`)).json())[1].slice(2, 4).join(' of ');
-const stored = async (seat) => JSON.stringify((await (await fetch(`${seat}kept`)).json()).record);
+const stored = async (seat) => (await workAt(seat, 'record')).join();
 
 async function openQuestion(seat) {
   await page.go(seat);
@@ -72,18 +73,17 @@ async function loseServerAtTask() {
 test('a task solved while the server is down counts after the tab was closed', async () => {
   const seat = await loseServerAtTask();
   await solve();
-  await shows('#class-bar', 'Keep working');
+  await shows('#work-bar', 'Keep working');
   await picture('outage');
   await page.driver.replaceTab();
   await serve();
   assert.equal(await points(), '1 of 3');
 
   await page.go(seat);
-  await page.settle();
+  await page.until(kAllUploaded);
 
   assert.equal(await points(), '3 of 3');
   await shows('#goal', 'Task complete');
-  await page.until('!Object.keys(Kept.get("unsent", {})).length');
 });
 
 test('a lab begun while the server is down goes only to its own student', async () => {
@@ -101,38 +101,17 @@ test('a lab begun while the server is down goes only to its own student', async 
   await page.go(other.seat);
   assert.doesNotMatch(await stored(other.seat), /zuyue/);
   await page.go(own.seat);
+  await page.until(kAllUploaded);
 
   assert.equal(await points(), '3 of 3');
   await shows('#goal', 'Task complete');
-});
-
-test("the teacher's broadcast changes no record", async () => {
-  await serve();
-  const { seat } = await come(lesson.door, 'Student A');
-  await openQuestion(`${lesson.teacher}0/`);
-  await answerAndGoToTask('1');
-  await solve();
-  await page.until(async () => (await (await fetch(`${lesson.teacher}0/kept`)).json()).lines.includes('run 10s'));
-  await page.go(seat);
-  await fetch(`${lesson.teacher}gather`, { method: 'POST' });
-  await shows('#class-bar', "your teacher's run");
-  await shows('#goal', 'Task complete');
-  await page.type('put 锁 丙');
-  await page.click('#class-bar button', 'Back to mine');
-  await page.click('#own-labs .lab', '租约');
-  await page.clickUntil('document.querySelector(".choices input:enabled")', '#continue');
-  await answerAndGoToTask('7');
-  await page.until(async () => (await stored(seat)).includes('answer 7'));
-
-  assert.doesNotMatch(await stored(seat), /answer 1|put/);
-  assert.equal(await points(), '0 of 3');
 });
 
 test('a browser that cannot store the work says so, and asks before the tab closes', async () => {
   await loseServerAtTask();
   await page.ask('Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }; 0');
   await solve();
-  await shows('#class-bar', 'keep this page open');
+  await shows('#work-bar', 'keep this page open');
   assert.equal(await page.ask(kMayLeave), false);
   await serve();
   await page.until(kMayLeave);

@@ -36,6 +36,11 @@ SHOWN = {
 }
 
 
+def version(kind, name, value, **clock):
+    """The clock's first entry is the writer's."""
+    return {"kind": kind, "name": name, "writer": next(iter(clock)), "clock": clock, "time": sum(clock.values()), "value": value}
+
+
 class Case(unittest.IsolatedAsyncioTestCase):
     async def asyncSetUp(self):
         made = tempfile.TemporaryDirectory()
@@ -58,8 +63,10 @@ class Case(unittest.IsolatedAsyncioTestCase):
         await self.web.start_server()
         self.addAsyncCleanup(self.web.close)
         self.teacher = f"/class/{self.roster.teacher.key}"
+        self.site = (await self.kept(f"{self.teacher}/0/"))["site"]
 
     async def come(self, name=""):
+        name = name or f"Student {len(self.roster.students) + 1}"
         answer = await self.web.post(
             f"/join/{self.roster.door}", data={"name": name}, allow_redirects=False
         )
@@ -67,11 +74,21 @@ class Case(unittest.IsolatedAsyncioTestCase):
         return re.sub(r"^\.\.", "", answer.headers["Location"])
 
     async def say(self, seat, begin, lines, chapter="one", **more):
-        said = {"chapter": chapter, "from": begin, "lines": lines, **more}
-        return await (await self.web.post(f"{seat}lines", json=said)).json()
+        said = {"chapter": chapter, "site": self.site, "from": begin, "lines": lines, **more}
+        return await (await self.web.post(f"{seat}sync", json=said)).json()
 
     async def kept(self, seat):
         return await (await self.web.get(f"{seat}kept")).json()
+
+    async def send(self, seat, *work, since=""):
+        return await (await self.web.post(f"{seat}sync", json={"work": work, "since": since})).json()
+
+    async def values(self, seat):
+        return [one["value"] for one in (await self.kept(seat))["work"]]
+
+    async def lines(self):
+        """As the teacher gets them of the first student."""
+        return (await self.kept(f"{self.teacher}/1/"))["lines"][1:]
 
     async def tiles(self):
         return (await (await self.web.get(f"{self.teacher}/news")).json())["students"]
@@ -84,7 +101,7 @@ class Keeping(Case):
         self.assertEqual((await self.say(seat, 1, ["put a b", "settle"]))["have"], 3)
         await self.start()
         self.assertEqual(
-            (await self.kept(seat))["lines"][1:], [LAB, "put a b", "settle"]
+            await self.lines(), [LAB, "put a b", "settle"]
         )
         tile = (await self.tiles())[0]
         self.assertEqual(
@@ -97,7 +114,7 @@ class Keeping(Case):
         self.assertEqual((await self.say(seat, 1, ["put a 2", "put a 3"]))["have"], 3)
         self.assertEqual((await self.say(seat, 7, ["put a 9"]))["have"], 3)
         self.assertEqual(
-            (await self.kept(seat))["lines"][1:], ["put a 1", "put a 2", "put a 3"]
+            await self.lines(), ["put a 1", "put a 2", "put a 3"]
         )
 
     async def test_of_two_pages_the_later_one_counts(self):
@@ -105,16 +122,14 @@ class Keeping(Case):
         await self.say(seat, 0, ["put a 1"])
         await self.say(seat, 0, ["put b 1"], chapter="two")
         self.assertEqual((await self.say(seat, 1, ["put a 2"]))["have"], -1)
-        self.assertEqual((await self.kept(seat))["lines"][1:], ["put b 1"])
+        self.assertEqual(await self.lines(), ["put b 1"])
 
     async def test_any_character_in_a_line_survives_a_restart(self):
         seat = await self.come()
         odd = "one\u2028two\u0085three\ud83d"
-        await self.say(seat, 0, [odd, "put b 2"], record={"first-watch 1 lines": odd})
+        await self.say(seat, 0, [odd, "put b 2"])
         await self.start()
-        kept = await self.kept(seat)
-        self.assertEqual(kept["lines"][1:], [odd, "put b 2"])
-        self.assertEqual(kept["record"], {"first-watch 1 lines": odd})
+        self.assertEqual(await self.lines(), [odd, "put b 2"])
 
     async def test_a_line_may_be_as_large_as_a_run(self):
         seat = await self.come()
@@ -128,27 +143,10 @@ class Keeping(Case):
         with open(file, "a", encoding="utf-8") as out:
             out.write('"put b')
         await self.start()
-        self.assertEqual((await self.kept(seat))["lines"][1:], ["put a 1"])
+        self.assertEqual(await self.lines(), ["put a 1"])
         await self.say(seat, 1, ["put c 1"])
         await self.start()
-        self.assertEqual((await self.kept(seat))["lines"][1:], ["put a 1", "put c 1"])
-
-    async def test_a_record_grows_and_is_the_graders(self):
-        seat = await self.come("Anna")
-        await self.say(seat, 0, [LAB], record={"first-watch 1 lines": "put a b\n"})
-        await self.say(
-            seat, 1, [], record={"first-watch 1 reached": 1, "../x": 1, "y" * 200: 1}
-        )
-        await self.start()
-        record = (await self.kept(seat))["record"]
-        self.assertEqual(
-            record, {"first-watch 1 lines": "put a b\n", "first-watch 1 reached": 1}
-        )
-        await self.say(seat, 1, [], record={"first-watch 1 tried": 2})
-        table = await (await self.web.get(f"{self.teacher}/results?lab=1")).json()
-        self.assertEqual(table[1], ["1", "Anna", "3", "4"])
-        kept = json.loads((self.folder / "class/seats/01" / RECORD).read_text())
-        self.assertEqual(kept, {**record, "first-watch 1 tried": 2})
+        self.assertEqual(await self.lines(), ["put a 1", "put c 1"])
 
     async def test_a_run_has_an_end(self):
         seat = await self.come()
@@ -162,16 +160,16 @@ class Keeping(Case):
         seat = await self.come()
         await self.say(seat, 0, ["put a 1"])
         for wrong in (b"{", b"[]", b"7", b"\xff"):
-            answer = await self.web.post(f"{seat}lines", data=wrong)
+            answer = await self.web.post(f"{seat}sync", data=wrong)
             self.assertEqual(answer.status, 400, wrong)
         for wrong in (
             {"chapter": 7},
             {"chapter": "one", "from": "x", "lines": ["y"]},
-            {"shown": [1], "record": "x", "run": 3},
+            {"shown": [1], "since": 3},
         ):
-            answer = await self.web.post(f"{seat}lines", json=wrong)
+            answer = await self.web.post(f"{seat}sync", json=wrong)
             self.assertEqual((await answer.json())["have"], 1, wrong)
-        self.assertEqual((await self.kept(seat))["lines"][1:], ["put a 1"])
+        self.assertEqual(await self.lines(), ["put a 1"])
 
 
 class Guards(Case):
@@ -190,7 +188,7 @@ class Guards(Case):
             "/living/none.js",
         ):
             self.assertEqual((await self.web.get(address)).status, 404, address)
-        for address in ("1/link", "1/free", "gather", "0/lines"):
+        for address in ("1/link", "1/free", "gather", "0/sync", "1/again"):
             answer = await self.web.post(f"/class/{key}/{address}")
             self.assertEqual(answer.status, 404, address)
 
@@ -253,7 +251,7 @@ class Teaching(Case):
         self.assertNotEqual(after, before)
         visit = await (await self.web.get(f"{anna}visit")).json()
         self.assertEqual(visit["lines"][1:], ["cluster 5", "crash n1"])
-        self.assertEqual((await self.kept(anna))["lines"][1:], [LAB, "put a 1"])
+        self.assertEqual(await self.lines(), [LAB, "put a 1"])
         self.assertIsNone((await self.kept(own))["visit"])
 
     async def test_a_lost_link_is_given_again(self):
@@ -269,17 +267,23 @@ class Teaching(Case):
         self.assertEqual((await self.web.get(anna)).status, 404)
         self.assertEqual((await self.web.get("/" + new["link"])).status, 200)
 
-    async def test_a_seat_is_freed_and_its_run_put_aside(self):
+    async def test_a_student_is_the_same_after_a_freed_seat(self):
+        self.roster.seats = 2
         anna = await self.come("Anna")
-        ben = await self.come("Ben")
-        await self.say(anna, 0, ["put a 1"])
-        freed = await (await self.web.post(f"{self.teacher}/1/free")).json()
-        self.assertIn("put a 1", (Path(freed["kept"]) / "run.jsonl").read_text())
+        await self.come("Ben")
+        await self.send(anna, version("draft", "run", "a run", a=1))
+        owner = (await self.kept(anna))["owner"]
+        await self.web.post(f"{self.teacher}/1/free")
         self.assertEqual((await self.web.get(anna)).status, 404)
-        carla = await self.come("Carla")
-        self.assertEqual((await self.kept(carla))["lines"], [])
-        self.assertEqual([one.seat for one in self.roster.students], [2, 1])
-        self.assertEqual((await self.web.get(ben)).status, 200)
+        self.assertEqual(await self.values(await self.come("Carla")), [])
+        self.assertEqual([one["name"] for one in await self.tiles()], ["Ben", "Carla"])
+        table = await (await self.web.get(f"{self.teacher}/results?lab=1")).json()
+        self.assertEqual([row[1] for row in table[1:]], ["Anna", "Ben", "Carla"])
+        self.assertIn("All 2 seats", await (await self.web.post(f"{self.teacher}/1/again")).text())
+        await self.start()
+        again = "/" + (await (await self.web.post(f"{self.teacher}/1/again")).json())["link"]
+        self.assertNotEqual(again, anna)
+        self.assertEqual(((await self.kept(again))["owner"], await self.values(again)), (owner, ["a run"]))
 
     async def test_who_is_stuck_stands_first(self):
         for name in ("Anna", "Ben"):
@@ -294,8 +298,10 @@ class Teaching(Case):
     async def test_points_go_to_a_platform(self):
         record = {"format": 2, "first-watch 1 lines": "step\n"}
         for name in ("Anna", "Ben_7"):
-            seat = await self.come(name)
-            await self.say(seat, 0, ["step"], record=record)
+            await self.come(name)
+            file = self.roster.home(self.roster.students[-1]) / RECORD
+            file.parent.mkdir(parents=True)
+            file.write_text(json.dumps(record))
         await self.web.post(f"{self.teacher}/1/id", data=" anna@example.org\n")
         address = f"{self.teacher}/back/moodle?lab=first-watch"
         told = await (await self.web.post(address)).json()
@@ -326,20 +332,6 @@ class Teaching(Case):
         began = time.monotonic()
         await self.web.close()
         self.assertLess(time.monotonic() - began, 1)
-
-
-class OldClasses(Case):
-    async def test_what_a_window_has_kept_is_found(self):
-        seat = await self.come("Anna")
-        home = self.folder / "class/seats/01"
-        home.mkdir(parents=True, exist_ok=True)
-        (home / "seat.json").write_text('{"lab": "02-crash-and-cut", "run": false}')
-        (home / "last.orrery").write_text("a run")
-        (home / RECORD).parent.mkdir(parents=True)
-        (home / RECORD).write_text('{"first-watch 1 lines": "step\\n"}')
-        kept = await self.kept(seat)
-        self.assertEqual((kept["left"], kept["run"]), ("02-crash-and-cut", "a run"))
-        self.assertEqual(kept["record"], {"first-watch 1 lines": "step\n"})
 
 
 if __name__ == "__main__":

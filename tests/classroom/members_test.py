@@ -4,7 +4,7 @@ import json
 import unittest
 from pathlib import Path
 
-from living_test import Case, Checks
+from living_test import Case, Checks, version
 from members import LABS, is_for_members
 
 # Stands in for `orrery grade --json --save RUNS -- LAB FOLDER`: the program loses a rule, which a run shows.
@@ -29,13 +29,9 @@ class Members(Case):
         self.living.checks = Checks([str(grader)])
         self.seat = await self.come("Anna")
 
-    async def write(self, files, lab="a-leader", **more):
-        said = {"lab": lab, "language": "python", "files": files, **more}
+    async def write(self, files, lab="a-leader"):
+        said = {"lab": lab, "language": "python", "files": files}
         return await self.web.post(f"{self.seat}function", json=said)
-
-    async def kept_files(self):
-        answer = await self.web.get(f"{self.seat}function?lab=entries")
-        return await answer.json()
 
     async def test_are_written_in_the_raft_labs_only(self):
         labs = (one.name.split("-", 1) for one in sorted(LABS.glob("[0-9]*-*")))
@@ -43,16 +39,17 @@ class Members(Case):
         self.assertEqual(numbers, list(range(21, 29)))
 
     async def test_begin_with_the_smallest_one(self):
-        kept = await self.kept_files()
-        self.assertEqual(kept["files"], {})
+        kept = await self.kept(self.seat)
         self.assertEqual(kept["languages"]["python"]["start"], "python3 node.py\n")
         self.assertIn("votes for everybody", kept["languages"]["python"]["node.py"])
 
-    async def test_are_kept_for_all_eight_labs(self):
-        await self.write({**FILES, "old.py": ""}, only_keep=True)
-        await self.write(FILES, only_keep=True)
-        kept = await self.kept_files()
-        self.assertEqual((kept["language"], kept["files"]), ("python", FILES))
+    async def test_the_newest_version_that_can_be_checked_is_the_graders(self):
+        home = self.folder / "class/seats/01"
+        for count, files in enumerate([{**FILES, "old.py": ""}, FILES, {**FILES, "../node.py": ""}], 1):
+            await self.send(self.seat, version("program", "python", files, a=count))
+            await self.living.home(self.roster.students[0])
+        self.assertEqual({one.name: one.read_text() for one in (home / "program").iterdir()}, FILES)
+        self.assertFalse((home / "node.py").exists())
 
     async def test_are_graded_and_what_they_lose_plays_without_them(self):
         grade = await (await self.write(FILES)).json()

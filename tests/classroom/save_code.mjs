@@ -7,16 +7,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { Browser } from '../page/browser.mjs';
-import { come, end, startClass } from './class_server.mjs';
+import { come, end, startClass, workAt } from './class_server.mjs';
 
 const [chromium, orrery, pictures] = process.argv.slice(2);
 const kPort = 18861;
 const kFunction = { lab: 'voting', title: 'Leader election', button: 'Write the function here' };
 const kProgram = { lab: 'it-answers', title: 'The node protocol', button: 'Write the program here' };
-const kMayLeave = 'dispatchEvent(new Event("beforeunload", { cancelable: true }))';
+const kAllUploaded = '!Object.keys(localStorage).some((key) => key.startsWith("orrery-work"))';
 const kRich = 'document.querySelector(".CodeMirror")?.CodeMirror';
 const kCode = `${kRich}.getValue()`;
-const kWarning = 'document.querySelector("#sheet [role=alert]").textContent';
+const kWarning = '[...document.querySelectorAll("#sheet [role=alert]")].map((one) => one.textContent).join("")';
 
 class Student {
   constructor(exercise) {
@@ -72,13 +72,13 @@ class Student {
   holdSaves() {
     return this.page.ask(`(() => { const { ask } = Class;
       const held = new Promise((resume) => { window.resumeSaves = resume; });
-      Class.ask = async (name, said) => { if (name === 'function') { window.isHeld = true; await held; } return ask(name, said); }; })()`);
+      Class.ask = async (name, ...more) => { if (name === 'sync') { window.isHeld = true; await held; } return ask(name, ...more); }; })()`);
   }
 
-  // Returns what the server has once the page can be left without a question.
+  // Returns what the server has once the browser has nothing left to upload.
   async saved() {
-    await this.page.until(kMayLeave);
-    return (await fetch(`${this.seat}function?lab=${this.exercise.lab}`)).json();
+    await this.page.until(kAllUploaded);
+    return workAt(this.seat, this.exercise === kProgram ? 'program' : 'function');
   }
 
   async look(name) {
@@ -86,15 +86,14 @@ class Student {
   }
 }
 
-test('leaving asks first until the latest edit is saved', async (context) => {
+test('an edit during an upload is uploaded too', async (context) => {
   const student = await Student.editing(context, kFunction);
   await student.holdSaves();
   await student.type('firstEdit');
   await student.page.until('window.isHeld');
-  assert.equal(await student.page.ask(kMayLeave), false);
   await student.type('secondEdit');
   await student.page.ask('resumeSaves()');
-  assert.match((await student.saved()).code, /secondEdit/);
+  assert.match((await student.saved())[0].code, /secondEdit/);
 });
 
 for (const exercise of [kFunction, kProgram]) {
@@ -108,15 +107,18 @@ for (const exercise of [kFunction, kProgram]) {
   });
 }
 
-test('code written while the server is down is saved when it returns', async (context) => {
+test('code written while the server is down is saved when it returns, even if the tab was closed', async (context) => {
   const student = await Student.editing(context, kFunction);
   await end(student.lesson, 'SIGKILL');
   await student.type('offlineEdit');
-  await student.page.until(`${kWarning}.includes('not saved')`);
+  await student.page.until(`${kWarning}.includes('not responding')`);
+  await student.page.click('#sheet button', 'Check it');
+  await student.page.until('/not checked. The classroom server is not responding/.test(at("sheet").textContent)');
   await student.look('server-down');
+  await student.page.driver.replaceTab();
   await student.startServer();
-  assert.match((await student.saved()).code, /offlineEdit/);
-  assert.equal(await student.page.ask(kWarning), '');
+  await student.page.go(student.seat);
+  assert.match((await student.saved())[0].code, /offlineEdit/);
 });
 
 test('an upload just after an edit replaces the file on the server', async (context) => {
@@ -126,7 +128,7 @@ test('an upload just after an edit replaces the file on the server', async (cont
   await student.page.ask('window.confirm = (question) => Boolean(window.asked = question); 0');
   await student.upload('node.py', large);
   await student.page.until(`${kCode}.startsWith('print')`);
-  assert.ok((await student.saved()).files['node.py'] === large);
+  assert.ok((await student.saved())[0]['node.py'] === large);
   assert.equal(await student.page.ask('window.asked'), 'Replace node.py?');
 });
 
@@ -139,25 +141,20 @@ test('a refused upload is explained and does not block later saves', async (cont
   await student.upload('raft.zip', 'PK\0');
   await student.page.until(`${kWarning}.includes('raft.zip is not a text file')`);
   await student.type('laterEdit');
-  const { files } = await student.saved();
+  const [files] = await student.saved();
   assert.match(files['node.py'], /earlierEdit/);
   assert.match(files['node.py'], /laterEdit/);
 });
 
-test('a change of language saves the new starter and no file of the old one', async (context) => {
+test('each language keeps its own program', async (context) => {
   const student = await Student.editing(context, kProgram);
-  await student.type('discardedEdit');
-  await student.page.ask(`window.confirm = () => true;
-    Object.assign(document.querySelector('#sheet select'), { value: 'javascript' }).dispatchEvent(new Event('change'))`);
-  const { language, languages, files } = await student.saved();
-  assert.equal(language, 'javascript');
-  assert.deepEqual(files, languages.javascript);
-});
-
-test('declining a change of language keeps the latest edit', async (context) => {
-  const student = await Student.editing(context, kProgram);
-  await student.type('keptEdit');
-  await student.page.ask(`window.confirm = () => false;
-    Object.assign(document.querySelector('#sheet select'), { value: 'javascript' }).dispatchEvent(new Event('change'))`);
-  assert.ok((await student.page.ask(kCode)).includes('keptEdit'));
+  const choose = (language) => student.page.ask(`Object.assign(document.querySelector('#sheet select'), { value: '${language}' }).dispatchEvent(new Event('change'))`);
+  await student.type('pythonEdit');
+  await choose('javascript');
+  await student.type('javascriptEdit');
+  await choose('python');
+  assert.ok((await student.page.ask(kCode)).includes('pythonEdit'));
+  const [python, javascript] = await student.saved();
+  assert.match(python['node.py'], /pythonEdit/);
+  assert.deepEqual(Object.keys(javascript).sort(), ['node.js', 'start']);
 });

@@ -9,7 +9,7 @@ import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Browser } from '../page/browser.mjs';
-import { come, end, startClass } from './class_server.mjs';
+import { come, end, startClass, workAt } from './class_server.mjs';
 
 const [chromium, site, program, pictures] = process.argv.slice(2);
 const kPort = 18862;
@@ -121,7 +121,7 @@ test('the web app opens a lab from its package, and still has it after a reload'
   await page.until('location.hash.includes("zuyue")');
   await page.reload();
   await shows('#goal', 'Task complete');
-  write('record.json', await page.ask('Guide.kept("zuyue")'));
+  write('record.json', await page.ask('JSON.parse(Object.entries(localStorage).find(([key]) => / record .* zuyue$/.test(key))[1]).value'));
   assert.match(orrery('grade zuyue record.json'), /3 of 3 points/);
 });
 
@@ -162,23 +162,24 @@ for (const name of ['first-format', 'first-edition/partly', 'second-edition/righ
     write('class/seats/01/.local/share/orrery/course.json', JSON.stringify(record));
     write('class/seats/01/run.jsonl', lines.map((one) => `${JSON.stringify(one)}\n`).join(''));
     const grade = () => orrery(`grade ${lab} --class class`).match(/^Student .*?(\d+ of \d+)/m)[1];
-    const stored = async () => (await (await fetch(`${seat}kept`)).json()).record;
+    const stored = async () => (await workAt(seat, 'record')).join();
     const before = grade();
 
     await serve();
     await open(seat);
     await untilTile('Student', (one) => one.here && one.lab);
     await wait(1000);
-    assert.deepEqual({ ...await stored(), student: '' }, { ...record, student: '' });
     assert.equal(grade(), before);
 
     while (!await page.ask('Boolean(document.querySelector("#goal .conditions"))')) {
       await page.click(await page.ask('Boolean(document.querySelector(".choices .link"))') ? '.choices .link' : '#continue');
     }
     await page.type('run 7ms');
-    while (!JSON.stringify(await stored()).includes('run 7ms')) await wait(200);
-    const attempts = (one) => Object.keys(one).filter((key) => key.includes(' lines')).length;
-    assert.ok(attempts(await stored()) > attempts(record));
+    while (!(await stored()).includes('run 7ms')) await wait(200);
     assert.equal(grade(), before);
+    await fetch(`${lesson.teacher}results?lab=${lab}`);
+    const attempts = (one) => Object.entries(one).filter(([key]) => key.includes(' lines')).map(([, typed]) => typed);
+    const now = attempts(JSON.parse(readFileSync(join(folder, 'class/seats/01/.local/share/orrery/course.json'), 'utf8')));
+    assert.ok(now.length >= attempts(record).length && now.some((typed) => typed.includes('run 7ms')));
   });
 }

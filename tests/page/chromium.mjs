@@ -33,6 +33,12 @@ export class Chromium {
     await this.send('Page.enable');
   }
 
+  // Returns a function that brings this tab to the front again.
+  async markTab() {
+    const { tab, session } = this;
+    return () => Object.assign(this, { tab, session }).send('Page.bringToFront');
+  }
+
   // Closes the tab, and opens an empty one in the same profile.
   async replaceTab() {
     const { tab } = this;

@@ -72,6 +72,17 @@ export class Firefox {
     }
   }
 
+  async openTab() {
+    const made = await this.send('WebDriver:NewWindow', { type: 'tab' });
+    await this.send('WebDriver:SwitchToWindow', { handle: (made.value ?? made).handle });
+  }
+
+  // Returns a function that brings this tab to the front again.
+  async markTab() {
+    const { value: handle } = await this.send('WebDriver:GetWindowHandle');
+    return () => this.send('WebDriver:SwitchToWindow', { handle });
+  }
+
   async go(address) {
     await this.send('WebDriver:Navigate', { url: address });
     await this.ask(`(window.addEventListener('error', ({ message }) => { document.body.dataset.fault = message; }), 1)`);

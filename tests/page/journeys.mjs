@@ -208,7 +208,7 @@ async function firstLab() {
   await page.click('#to-guide');
   await page.click('#continue');
   assert(!await page.ask(has('#tab-why')), 'Why? closes with its run');
-  const written = await page.ask('localStorage.orrery');
+  const written = await page.ask('({ ...localStorage })');
   await predict('all three');
   await page.type('run 1s');
   await see('#continue', /not complete/);
@@ -217,7 +217,7 @@ async function firstLab() {
   await page.type('cut n1<->n3');
   const left = await step();
   // A killed browser has not written its latest changes of localStorage.
-  await page.ask(`localStorage.orrery = ${JSON.stringify(written)}`);
+  await page.ask(`localStorage.clear(); Object.assign(localStorage, ${JSON.stringify(written)}); 0`);
   await openStartPage();
   await page.click('#ways button', 'part 2');
   assert.equal(await step(), left);

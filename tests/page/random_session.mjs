@@ -24,7 +24,7 @@ const sendKeys = async (keys) => { for (const key of keys) await page.driver.key
 const typeLines = (lines) => sendKeys(lines.flatMap((line) => [...line, 'Enter']));
 
 async function restart(browser) {
-  await browser.ask('localStorage.clear(); delete document.body.dataset.ready');
+  await browser.ask('if (window.app) for (const draft of app.documents.drafts.all) app.work.delete(draft); localStorage.clear(); delete document.body.dataset.ready');
   await browser.go(`${address}index.html?${state}`);
   await addProbe(browser);
   await browser.click('#ways button', 'New cluster');

@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Browser } from './browser.mjs';
+import { storedOf } from './stored_work.mjs';
 
 const [program, site] = process.argv.slice(2);
 const page = await Browser.open(program, pathToFileURL(resolve(site, 'orrery.html')).href);
@@ -36,7 +37,7 @@ try {
   await predictAndReadUntilTask();
   await page.reload();
   await visit('lab=slow-disk&part=3', 'A slow leader');
-  const records = await page.ask('Kept.get("labs")');
+  const records = Object.fromEntries((await page.ask(storedOf('record'))).map(({ name, value }) => [name, value]));
   for (const name of ['slow-disk', 'interval-tree']) assert.match(JSON.parse(records[name])[`${name} 1 lines`] ?? '', /^answer 1/, `${name} keeps its prediction`);
 
   await page.type('put a 1');

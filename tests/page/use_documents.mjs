@@ -8,6 +8,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Browser } from './browser.mjs';
+import { storedOf } from './stored_work.mjs';
 
 const [program, site, orrery, screenshots] = process.argv.slice(2);
 const address = pathToFileURL(resolve(site, 'orrery.html')).href;
@@ -79,7 +80,7 @@ async function keepWorkThroughEverything(work) {
   assert.match(await page.text('#name'), /2 open/);
   await choose('#name', 'edited');
   assert.deepEqual(await workShown(), work, 'after another run was opened');
-  await page.until('Documents.drafts().length === 1');
+  await page.until(`${storedOf('draft')}.length === 1`);
   await page.go(address);
   await page.explore();
   await page.type('put another visit');
@@ -103,10 +104,10 @@ async function keepWorkThroughEverything(work) {
 
 async function discardOnlyWhenTold() {
   await choose('#name', 'edited');
-  await page.until('Documents.drafts().length === 1');
+  await page.until(`${storedOf('draft')}.length === 1`);
   await choose('#file-menu', 'Close the run');
   await page.click('#sheet button', 'Discard');
-  assert.equal(await page.ask('Documents.drafts().length'), 0);
+  assert.equal(await page.ask(`${storedOf('draft')}.length`), 0);
 }
 
 // The core takes a while to write out a long run.
@@ -122,7 +123,7 @@ async function askBeforeLeavingWhileDraftIsWritten() {
   assert.equal(await page.ask(mayLeave), false);
   await page.ask('resumeDraft()');
   await page.until(mayLeave);
-  assert(await page.ask('Documents.drafts().some(([, { text }]) => text.includes("put slow draft"))'));
+  assert(await page.ask(`${storedOf('draft')}.some(({ value }) => value.text.includes('put slow draft'))`));
 }
 
 async function askBeforeLeavingWithoutDraft() {

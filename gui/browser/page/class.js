@@ -1,7 +1,7 @@
-// The page in a class: the class's server keeps what its reader does, line by line, and shows it to the teacher.
-//   used by: page.js, where the server has put it into the page    uses: function.js, member.js    from: gui/classroom/living.py (what is asked there)
-//   ideas:   a run is its lines. To come back, to look at somebody's work and to see the teacher's are the same: a new
-//            core, and the lines played again. The cluster runs here, so a server that is away disturbs nobody.
+// The page in a class: the class's server keeps its reader's work, and shows the teacher what the reader does, line by line.
+//   used by: page.js, where the server has put it into the page    uses: work_upload.js, function.js, member.js    from: gui/classroom/living.py (what is asked there)
+//   ideas:   a run is its lines. To look at somebody's run and to see the teacher's are the same: a visit, in which the lines are
+//            played again. The cluster runs here, so a server that is away disturbs nobody.
 'use strict';
 
 // units: milliseconds
@@ -15,11 +15,6 @@ const Lines = {
   isDeed: ({ ask, do: what }) => ask !== 'lab' || !['', 'record', 'grade'].includes(what),
   short: (question) => (question.ask === 'execute' && !question.typed ? question.line : question),
   question: (line) => JSON.stringify(typeof line === 'string' ? { ask: 'execute', line } : line),
-  // The lab that is open at their end.
-  lab(lines) {
-    const last = lines.findLast((one) => one.ask === 'lab' && ['open', 'leave'].includes(one.do));
-    return last?.do === 'open' ? last.lab : null;
-  },
 };
 
 // What is done to the core, act by act, as long as nobody has taken it from here.
@@ -65,128 +60,75 @@ class Deeds {
 }
 
 const Class = {
-  async ask(name, said) {
+  kViewed: 'Your teacher is viewing your cluster.',
+  kSilent: 'The classroom server is not responding.',
+
+  async ask(name, said, signal) {
     const options = said && { method: 'POST', body: JSON.stringify(said), headers: { 'content-type': 'application/json' } };
-    const answer = await fetch(new URL(name, location.href), options);
+    const answer = await fetch(new URL(name, location.href), { ...options, signal }).catch(() => { throw new Error(Class.kSilent); });
     if (answer.ok) return answer.json();
     const told = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('main p');
-    throw Object.assign(new Error(told?.textContent ?? 'The classroom server is not responding.'), { isRefused: true });
+    throw Object.assign(new Error(told?.textContent ?? Class.kSilent), { isLinkGone: Boolean(told) && answer.status === 404 });
   },
 
-  kViewed: 'Your teacher is viewing your cluster.',
-
-  // One sentence above the page, with something to press.
-  say(words, deed = '', act = null) {
-    const bar = at('class-bar') ?? make('div', { id: 'class-bar', role: 'status' });
-    if (!bar.isConnected) at('bar').after(bar);
-    if (bar.dataset.words === words) return;
-    bar.dataset.words = words;
-    bar.hidden = !words;
-    bar.classList.toggle('passing', words === Class.kViewed);
-    bar.replaceChildren(make('span', {}, words), deed ? make('button', { type: 'button', onclick: act }, deed) : '');
-  },
-
-  // The run of these lines, from a core that knows of nothing else.
-  async play(page, lines) {
-    const { run, guide } = page;
-    const { core } = run;
-    const name = Lines.lab(lines);
-    const lab = name && (await core.ask('labs')).labs.find((one) => one.name === name);
-    page.showRun(true);
-    await page.host.showLayout(page.host.layout?.name ?? 'overview', '');
-    // The start page's figure would wait forever for an answer from the old core.
-    await page.start.figure?.queue;
-    page.documents.forget();
-    run.letGo(null);
-    run.beginAnew();
-    core.restart();
-    page.deeds.all = [];
-    Object.assign(guide, { lab: null }, lab ? { name, number: lab.number } : {});
-    await run.wait(Class.add(page, lines));
-    await Class.show(page, Boolean(lab));
+  say(words, ...buttons) {
+    Class.notice ??= Notice.abovePage('class-bar');
+    Class.notice.say(words, ...buttons);
+    Class.notice.place.classList.toggle('passing', words === Class.kViewed);
   },
 
   // All at once: the core does them one after the other.
   add({ run, deeds }, lines) {
     return deeds.quietly(() => Promise.allSettled(lines.map((one) => run.core.send({ question: Lines.question(one) }, true))));
   },
-
-  async show({ run, guide }, isLab) {
-    if (isLab) return guide.tell({ do: '' });
-    guide.show();
-    return run.hear(await run.core.ask('stand'));
-  },
 };
 
 // Where a reader works: a student's place, or the teacher's own.
 class Seat {
-  constructor(page, kept, unsent) {
-    const [head, ...lines] = kept.lines;
-    Object.assign(this, { page, core: page.run.core, kept, lines, chapter: head?.chapter ?? '', sent: lines.length,
-      record: { ...kept.record }, changed: {}, visit: kept.visit, wrong: new Set(), isLoaded: false, unsent, notice: '' });
-    // The chapter and the number of lines that the server is known to have.
-    this.confirmed = [this.chapter, this.sent];
-    if (kept.id) this.record.student ??= kept.id;
+  constructor(page, kept) {
+    Object.assign(this, { page, core: page.run.core, kept, lines: [], chapter: '', sent: 0, visit: kept.visit, wrong: new Set(), isLoaded: false,
+      upload: new WorkUpload(page.work, kept) });
   }
 
   async begin() {
-    const { page, kept } = this;
+    const { page } = this;
+    EarlierWork.loadUnsent(page.work, location.pathname);
+    await EarlierWork.replayChapters(page.work);
     this.desk = new FunctionDesk(this);
     this.memberDesk = new MemberDesk(this);
-    this.keepInClass((await this.core.ask('labs')).labs);
     this.follow();
-    if (this.lines.length && !kept.shown.start) await this.goBack();
-    else await page.showStart();
+    await this.resume(page.work.noted('open') ?? {});
     page.run.addEventListener('stand', () => this.soon());
-    page.run.addEventListener('visited', () => Class.say(''));
-    addEventListener('pagehide', () => this.tell(true));
+    page.work.addEventListener('saved', () => this.soon());
+    addEventListener('pagehide', () => navigator.sendBeacon(new URL('sync', location.href), JSON.stringify(this.message())));
     // A phone discards a hidden tab without any other event.
-    document.addEventListener('visibilitychange', () => document.hidden && this.tell());
-    addEventListener('beforeunload', (event) => {
-      this.readOn();
-      this.keepUnsent();
-      if (!this.unsent.isSafe) event.preventDefault();
-    });
+    document.addEventListener('visibilitychange', () => this.tell());
     page.guide.handIn = () => this.handIn();
     this.soon();
   }
 
-  // Several students may share a browser, and one may come back with another: only unsent work stays here.
-  keepInClass(labs) {
-    const { get, set } = Kept;
-    const left = labs.find(({ name }) => this.kept.left.endsWith(name));
-    const text = JSON.stringify(this.record);
-    const own = { labs: Object.fromEntries(labs.map(({ name }) => [name, text])), run: this.kept.run || null, drafts: {}, places: {},
-      last: this.lastLab(labs) ?? left ?? null };
-    Kept.get = (name, otherwise = null) => (name in own ? own[name] ?? otherwise : get(name, otherwise));
-    Kept.set = (name, value) => {
-      if (!(name in own)) return set(name, value);
-      own[name] = value;
-      if (name === 'labs') this.note(value[this.page.guide.name]);
-      if (name === 'drafts') this.free = Documents.drafts()[0]?.[1].text;
-      return true;
-    };
+  // To the lab or the run that was open last, on any computer.
+  async resume({ lab, draft }) {
+    const { page } = this;
+    const { labs } = await this.core.ask('labs');
+    if (labs.some(({ name }) => name === lab) && await page.beginLab({ name: lab })) return;
+    if (draft && page.documents.drafts.find(draft) && await page.goOn(draft)) return;
+    await page.showStart();
   }
 
-  lastLab(labs) {
-    const name = Lines.lab(this.lines) ?? this.kept.shown.name;
-    return labs.find((one) => one.name === name);
-  }
-
-  // What of the record is this lab's, and new.
-  note(text) {
-    const { name } = this.page.guide;
-    for (const [fact, value] of Object.entries(JSON.parse(text))) {
-      const isOwn = fact.startsWith(`${name} `) || fact === 'format' || fact === 'student';
-      if (isOwn && this.record[fact] !== value) this.record[fact] = this.changed[fact] = value;
-    }
-    if (Object.keys(this.changed).length) this.soon();
+  noteOpen() {
+    const { guide, documents, work } = this.page;
+    if (this.isVisiting || this.page.run.pending) return;
+    const open = this.isAtStart ? {} : guide.lab ? { lab: guide.name } : { draft: documents.drafts.keyOfRun(documents.current.id) };
+    // A page that is only left open must not undo what another one has noted since.
+    if (JSON.stringify(open) !== this.notedOpen) work.note('open', open);
+    this.notedOpen = JSON.stringify(open);
   }
 
   // A chapter begins wherever the page goes to another place. What is loaded comes before.
   follow() {
     const { page } = this;
-    const { enter, loadText, beginLab, goOn } = page;
+    const { enter, loadText } = page;
     page.loadText = async (...file) => {
       this.readOn();
       page.deeds.all = [];
@@ -199,9 +141,6 @@ class Seat {
       this.isLoaded = false;
       return went;
     };
-    const isLeft = (name) => this.lines.length > 0 && Lines.lab(this.lines) === name;
-    page.beginLab = (lab, record) => (!record && isLeft(lab.name) ? this.goBack() : beginLab.call(page, lab, record));
-    page.goOn = (key) => (this.isAtStart && isLeft(null) && key === Documents.drafts()[0]?.[0] ? this.goBack() : goOn.call(page, key));
     // The run that comes to the front may be from an earlier chapter, so a new one begins with a copy of it.
     const { documents } = page;
     const { change } = documents;
@@ -210,8 +149,9 @@ class Seat {
       this.readOn();
       const went = await change.call(documents, request);
       const { lab } = await this.core.ask('lab', { do: '' });
-      const lines = lab ? [{ ask: 'lab', do: 'open', lab: lab.name, record: Guide.kept(lab.name) || '{}', part: lab.part, resume: lab.place }]
-        : [{ ask: 'keep', files: { 'kept.orrery': await documents.textOf(documents.current.id) } }, 'load kept.orrery'];
+      const lines = lab ? [{ ask: 'lab', do: 'open', lab: lab.name, record: await page.records.text(lab.name), part: lab.part, resume: lab.place }]
+        : [{ ask: 'keep', files: { 'kept.orrery': await documents.textOf(documents.current.id) ?? '' } }, 'load kept.orrery'];
+      this.isLoaded = false;
       this.turn();
       this.lines = [...lines, { ask: 'granularity', size: page.run.stand.granularity }];
       return went;
@@ -220,21 +160,16 @@ class Seat {
 
   turn() {
     if (!this.isLoaded) this.page.deeds.all = [];
-    Object.assign(this, { lines: [], sent: 0, isElsewhere: false,
-      chapter: `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}` });
-    Class.say('');
-  }
-
-  // To the reader's own run, as it was left.
-  async goBack() {
-    this.page.visit.leave();
-    await Class.play(this.page, this.lines);
+    Object.assign(this, { lines: [], sent: 0, isElsewhere: false, chapter: Versions.newId() });
   }
 
   // -- what the class hears
 
+  // Steady typing or playing must not put the message off for ever.
   soon(after = kTellAfter) {
+    if (this.timer && this.due <= Date.now() + after) return;
     clearTimeout(this.timer);
+    this.due = Date.now() + after;
     this.timer = setTimeout(() => this.tell(), after);
   }
 
@@ -248,7 +183,10 @@ class Seat {
 
   readOn() {
     const done = this.page.deeds.take();
-    if (!this.isAtStart) this.lines.push(...done);
+    if (this.isAtStart) return;
+    this.lines.push(...done);
+    // The teacher sees the page in which the student has acted last.
+    if (this.isElsewhere && done.some((one) => one.do !== 'add')) Object.assign(this, { isElsewhere: false, sent: 0, chapter: Versions.newId() });
   }
 
   next() {
@@ -262,112 +200,65 @@ class Seat {
     return out;
   }
 
-  // A run that is left is kept as a whole, for the start page.
-  get leftRun() {
-    return this.free && (this.isAtStart || this.page.guide.isOpen) ? { run: this.free } : {};
-  }
-
   message() {
     this.readOn();
-    const { chapter, sent, changed } = this;
-    // This window's record would replace the other one's.
-    if (this.isElsewhere) return {};
+    this.noteOpen();
+    const { chapter, sent } = this;
+    if (this.isElsewhere) return this.upload.message();
     const own = chapter ? { chapter, site: this.kept.site, from: sent, lines: this.next() } : {};
-    return { ...own, ...this.leftRun, shown: this.shown(), ...(Object.keys(changed).length ? { record: { ...changed } } : {}) };
+    return { ...own, shown: this.shown(), ...this.upload.message() };
   }
 
-  // All that the server has not confirmed; null = nothing. It has whole parts of the record, which the server can merge.
-  unsentWork() {
-    const { chapter, sent, changed, lines, leftRun } = this;
-    if (sent >= lines.length && !Object.keys(changed).length && !leftRun.run) return null;
-    const partOf = (fact) => fact.match(/^\S+ \d+ /)?.[0] ?? '';
-    const parts = new Set(['', ...Object.keys(changed).map(partOf)]);
-    const record = Object.fromEntries(Object.entries(this.record).filter(([fact]) => parts.has(partOf(fact))));
-    return { chapter, site: this.kept.site, from: sent, lines: lines.slice(sent), after: this.confirmed, record, ...leftRun, shown: this.shown() };
-  }
-
-  keepUnsent() {
-    this.unsent.keep(this.unsentWork());
-  }
-
-  async tell(isLast = false) {
+  async tell() {
+    const message = this.isTelling ? null : this.message();
     clearTimeout(this.timer);
-    const { chapter } = this;
-    const message = this.message();
-    this.keepUnsent();
-    if (isLast) return void navigator.sendBeacon(new URL('lines', location.href), JSON.stringify(message));
-    if (this.isTelling) return void (this.hasMore = true);
+    this.timer = 0;
+    if (!message) return void (this.hasMore = true);
     Object.assign(this, { isTelling: true, hasMore: false });
-    try {
-      const answer = await Class.ask('lines', message);
-      if (answer.have >= 0) this.confirm(message, answer.have);
-      if (chapter === this.chapter) this.hear(answer, message);
-      this.isAlone = false;
-      this.keepUnsent();
-    } catch (error) {
-      this.isAlone = true;
-      Class.say(error.isRefused ? error.message : `The classroom server is not responding. ${this.outageAdvice}`);
-    }
+    const answer = await this.upload.exchange(message, (signal) => Class.ask('sync', message, signal));
     this.isTelling = false;
-    const isBehind = this.hasMore || (this.sent < this.lines.length && !this.isElsewhere);
-    return this.soon(isBehind && !this.isAlone && !this.trouble ? kTellAfter : kAskAfter);
-  }
-
-  get outageAdvice() {
-    return this.unsent.isSafe
-      ? 'Keep working: this browser keeps your work, and uploads it when the server is back and your page is open.'
-      : 'This browser cannot store your work, so keep this page open until the server is back.';
-  }
-
-  // The server has taken this message. What has changed again meanwhile is still unsent.
-  confirm({ chapter, record = {}, run }, have) {
-    if (chapter) this.confirmed = [chapter, have];
-    if (run && run === this.free) this.free = null;
-    for (const [fact, value] of Object.entries(record)) if (this.changed[fact] === value) delete this.changed[fact];
+    if (answer) this.hear(answer, message);
+    const hasLines = this.sent < this.lines.length && !this.isElsewhere && !answer?.trouble;
+    return this.soon(answer && (this.hasMore || hasLines || this.upload.isBehind) ? kTellAfter : kAskAfter);
   }
 
   // Replaces the advice to submit a file.
   handIn() {
-    const isStuck = (this.isAlone || this.trouble || this.isElsewhere) && this.unsentWork();
-    return [make('p', {}, isStuck ? 'The classroom server does not have your latest work yet. The bar at the top of the page says why.'
+    return [make('p', {}, this.page.work.uploadTrouble ? 'The classroom server may not have your latest work yet. The bar at the top of the page says why.'
       : 'The classroom server stores your work, so you have nothing to submit.')];
   }
 
   hear({ have, looks, visit, trouble }, { chapter }) {
-    this.trouble = trouble;
-    if (chapter) this.isElsewhere = have < 0;
-    if (chapter && have >= 0) this.sent = Math.min(have, this.lines.length);
-    if (visit && visit !== this.visit) return this.goToTeacher(visit);
-    if (this.isVisiting) return null;
-    if (trouble) return Class.say(trouble);
-    if (this.isElsewhere) return Class.say('You have continued in another window. Work in this one is not saved.', 'Continue here', () => this.takeOver());
-    return Class.say(looks ? Class.kViewed : this.notice);
-  }
-
-  takeOver() {
-    Object.assign(this, { isElsewhere: false, sent: 0, chapter: `${this.chapter}+` });
-    this.tell();
+    if (chapter === this.chapter && !trouble) Object.assign(this, { isElsewhere: have < 0, sent: Math.min(Math.max(have, 0), this.lines.length) });
+    Class.say(trouble ?? (looks && !this.isVisiting ? Class.kViewed : ''));
+    if (visit && visit !== this.visit) this.goToTeacher(visit);
   }
 
   shown() {
-    const { guide, run } = this.page;
-    if (this.isAtStart && !this.isVisiting) return { start: true, name: Kept.get('last')?.name ?? '' };
-    const out = { visits: this.page.visit.host === 'teacher', members: run.stand?.members ?? [], told: run.stand?.told.text ?? '' };
+    const { guide, run, visit, work } = this.page;
+    if (this.isAtStart && !this.isVisiting) return { start: true, name: work.noted('last') ?? '' };
+    const out = { visits: visit.host === 'teacher', members: run.stand?.members ?? [], told: run.stand?.told.text ?? '' };
+    // A student who replays a failure of their own code is still at their lab.
+    if (this.isVisiting) return { ...visit.host === 'grader' ? this.ownPlace : {}, ...out };
     const { lab } = guide;
-    if (!lab || this.isVisiting) return out;
+    if (!lab) return out;
     const { question } = lab;
     if (question?.right === false) this.wrong.add(`${lab.part} ${question.text}`);
-    return { ...out, lab: lab.topic || lab.title, stuck: lab.struggle, name: guide.name, number: guide.number, part: lab.part + 1,
+    this.ownPlace = { lab: lab.topic || lab.title, stuck: lab.struggle, name: guide.name, number: guide.number, part: lab.part + 1,
       done: lab.parts.map(({ reached }) => reached), over: lab.over, wrong: (this.kept.shown.wrong ?? 0) + this.wrong.size };
+    return { ...out, ...this.ownPlace };
   }
 
   // The teacher has brought everyone there.
-  async goToTeacher(visit) {
-    this.visit = visit;
-    const { lines } = await Class.ask('visit');
-    await this.page.visit.begin('teacher', () => Class.add(this.page, lines.slice(1)));
-    Class.say('This is your teacher\'s run. Nothing that you do in it counts as your work.', 'Back to mine', () => this.page.visit.end());
-    this.soon();
+  async goToTeacher(id) {
+    const { page, page: { visit } } = this;
+    const before = this.visit;
+    this.visit = id;
+    const run = await Class.ask('visit').catch(() => null);
+    if (!run) return void (this.visit = before);
+    await visit.begin('teacher', () => Class.add(page, run.lines.slice(1)));
+    visit.notice.say('This is your teacher\'s run. Nothing that you do in it counts as your work.', ['Back to mine', () => visit.end()]);
+    return this.soon();
   }
 }
 
@@ -378,17 +269,15 @@ class Onlooker {
   }
 
   async begin() {
-    Kept.get = (name, otherwise = null) => otherwise;
-    Kept.set = () => true;
     await this.show();
-    setInterval(() => this.look().catch(() => Class.say('The classroom server is not responding.')), kLookAfter);
+    setInterval(() => this.look().catch(() => Class.say(Class.kSilent)), kLookAfter);
   }
 
   async show() {
     const { page } = this;
     const [head, ...lines] = this.kept.lines;
-    Object.assign(this, { chapter: head?.chapter, count: lines.length });
-    if (lines.length) await Class.play(page, lines);
+    Object.assign(this, { chapter: head?.chapter, count: this.kept.count });
+    if (lines.length) await page.visit.begin('student', () => Class.add(page, lines));
     else await page.showStart();
     page.deeds.take();
     this.hasTried = false;
@@ -398,9 +287,10 @@ class Onlooker {
   tell() {
     const { title } = this.kept;
     document.title = `${title} – Orrery`;
-    if (!this.count) Class.say(`${title} has done nothing yet.`, 'All students', () => { location.href = new URL('../', location.href); });
-    else if (this.hasTried) Class.say(`${title} does not see what you try here.`, `Back to ${title}`, () => this.catchUp());
-    else Class.say(`You are viewing a copy of ${title}'s run.`, 'All students', () => { location.href = new URL('../', location.href); });
+    const toClass = ['All students', () => { location.href = new URL('../', location.href); }];
+    if (!this.count) Class.say(`${title} has done nothing yet.`, toClass);
+    else if (this.hasTried) Class.say(`${title} does not see what you try here.`, [`Back to ${title}`, () => this.catchUp()]);
+    else Class.say(`You are viewing a copy of ${title}'s run.`, toClass);
   }
 
   async catchUp() {
@@ -417,10 +307,10 @@ class Onlooker {
     this.isPlaying = true;
     this.kept = await Class.ask('kept');
     const [head, ...lines] = this.kept.lines;
-    if (this.count && head?.chapter === this.chapter) {
+    if (this.count && head?.chapter === this.chapter && this.page.visit.isActive) {
       await Class.add(this.page, lines.slice(this.count));
-      await Class.show(this.page, Boolean(Lines.lab(lines)));
-      this.count = lines.length;
+      await this.page.visit.show();
+      this.count = this.kept.count;
     } else {
       await this.show();
     }
@@ -429,15 +319,10 @@ class Onlooker {
 }
 
 // Instead of the start page.
-Class.begin = async (page) => {
+Class.begin = (page, kept) => {
   // A run is its lines, so an act that is stopped has never been.
   page.run.core.goesBack = true;
   const isOnlooker = document.body.dataset.class === 'look';
   page.deeds = new Deeds(page.run.core, () => isOnlooker || !page.visit.isActive);
-  if (isOnlooker) return new Onlooker(page, await Class.ask('kept')).begin();
-  const unsent = new UnsentWork(location.pathname);
-  const failure = await unsent.upload((work) => Class.ask('unsent', work));
-  const seat = new Seat(page, await Class.ask('kept'), unsent);
-  if (failure) seat.notice = `Work from your last visit is still in this browser only. ${failure}`;
-  return seat.begin();
+  return new (isOnlooker ? Onlooker : Seat)(page, kept).begin();
 };

@@ -1,14 +1,9 @@
 // Treats each open run as a document with a name and an edited mark: lists, switches, saves and closes them.
-// The browser keeps a draft of every edited run until the user saves or discards it. A lab's tasks are in its record instead.
+// Every edited run has a draft (drafts.js) until the user saves or discards it. A lab's tasks are in its record instead.
 /// <reference path="./globals.d.ts" />
-/* global at, Files, Kept, make, openSheet */
+/* global at, Drafts, Files, make, openSheet */
 /* exported Documents */
 'use strict';
-
-const kDraftDelayMillis = 300;
-const kLongestDraft = 1_000_000; // characters
-
-/** @typedef {{name: string, text: string, time: number}} Draft */
 
 class Documents {
   /**
@@ -18,46 +13,36 @@ class Documents {
   constructor(page, keepsDrafts) {
     this.page = page;
     this.run = page.run;
-    this.keepsDrafts = keepsDrafts;
-    this.timer = 0;
-    this.visit = '';
-    /** @type {Map<number, {key: string, name: string, given: string}>} The runs that the page has named. */
+    this.drafts = new Drafts(page, keepsDrafts);
+    /** @type {Map<number, {name: string, given: string}>} The runs that the page has named. */
     this.named = new Map();
-    /** @type {Map<number, symbol>} The runs whose drafts are out of date, each with its latest change. */
-    this.stale = new Map();
-    this.forget();
     this.run.addEventListener('stand', () => this.follow());
     at('name').onclick = () => this.showList(at('name'));
-    addEventListener('beforeunload', (event) => {
-      if (parent === window && !this.page.visit.isActive && this.open.some(({ id, edited }) => edited && this.stale.has(id))) event.preventDefault();
-    });
   }
 
   /** Called for each new core, whose runs are numbered from the start. */
   forget() {
-    this.visit = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
-    this.named = new Map();
-    this.stale = new Map();
+    this.takeBack({ named: new Map(), states: new Map() });
   }
 
   /** Returns what is known of the runs of a core that is set aside. */
   setAside() {
-    const { visit, named, stale } = this;
-    return { visit, named, stale };
+    return { named: this.named, states: this.drafts.states };
   }
 
-  /** @param {object} aside */
-  takeBack(aside) {
-    Object.assign(this, aside);
+  /** @param {ReturnType<Documents['setAside']>} aside */
+  takeBack({ named, states }) {
+    this.named = named;
+    this.drafts.states = states;
   }
 
   /**
    * Names the current run until it is saved. The core knows only the temporary file that it was loaded from.
    * @param {string} name
    */
-  rename(name, key = this.keyOf(this.current.id)) {
+  rename(name) {
     const { id, name: given } = /** @type {OpenRun} */ (this.run.stand.runs.find((one) => one.current));
-    this.named.set(id, { key, name, given });
+    this.named.set(id, { name, given });
     this.follow();
   }
 
@@ -72,29 +57,6 @@ class Documents {
     return /** @type {OpenRun} */ (this.open.find((one) => one.current));
   }
 
-  /** @param {number} id */
-  keyOf(id) {
-    return this.named.get(id)?.key ?? `${this.visit}-${id}`;
-  }
-
-  /** @returns {[key: string, draft: Draft][]} The newest first. Earlier releases kept one run, under "run". */
-  static drafts() {
-    const old = Kept.get('run') ? { run: { name: 'Your cluster', text: Kept.get('run'), time: 0 } } : {};
-    return Object.entries({ ...old, ...Kept.get('drafts', {}) }).sort(([, a], [, b]) => b.time - a.time);
-  }
-
-  /**
-   * @param {string} key
-   * @param {Draft | null} draft Null removes it.
-   */
-  static store(key, draft) {
-    if (!draft && Documents.drafts().every(([one]) => one !== key)) return true;
-    const others = Object.entries(Kept.get('drafts', {})).filter(([one]) => one !== key);
-    const isKept = Kept.set('drafts', Object.fromEntries(draft ? [...others, [key, draft]] : others));
-    if (isKept && key === 'run') Kept.set('run', null);
-    return isKept;
-  }
-
   follow() {
     const { id, name, edited } = this.current;
     const [title, mark] = at('name').querySelectorAll('span, small');
@@ -104,35 +66,16 @@ class Documents {
     if (!at('run').hidden && this.page.router) document.title = `${name}${edited ? ' (edited)' : ''} – Orrery`;
     // The `save` command writes to the page's memory only.
     for (const path of this.run.stand.saved?.splice(0) ?? []) this.run.core.ask('file', { path }).then(({ text }) => Files.save(path, text));
-    this.stale.set(id, Symbol('change'));
-    this.keepSoon();
-  }
-
-  keepSoon() {
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => (this.run.pending ? this.keepSoon() : this.keep()), kDraftDelayMillis);
-  }
-
-  async keep() {
-    if (!this.keepsDrafts) return;
-    for (const { id, name, edited } of this.open.filter((one) => this.stale.has(one.id))) {
-      if (this.page.visit.isActive) return;
-      const change = this.stale.get(id);
-      const text = edited ? await this.textOf(id) : '';
-      const fits = text !== '' && text.length <= kLongestDraft;
-      if (!edited) Documents.store(this.keyOf(id), null);
-      else if (!fits || !Documents.store(this.keyOf(id), { name, text, time: Date.now() })) continue;
-      // Leaving the page asks first until the draft is stored, and the run may have changed again by then.
-      if (this.stale.get(id) === change) this.stale.delete(id);
-    }
+    this.drafts.touch(id);
   }
 
   /**
    * @param {number} id
-   * @returns {Promise<string>} Empty if the run is too large to keep.
+   * @returns {Promise<string | null>} Empty if the run is too large to keep, and null while it has a fault that is only previewed.
    */
   async textOf(id) {
-    return (await this.run.core.ask('draft', { id }).catch(() => null))?.text ?? '';
+    const answer = await this.run.core.ask('draft', { id }).catch(() => null);
+    return answer?.preview ? null : answer?.text ?? '';
   }
 
   /**
@@ -140,12 +83,10 @@ class Documents {
    * @param {string} key
    */
   async reopen(key) {
-    const open = this.open.find(({ id }) => this.keyOf(id) === key);
+    const open = this.open.find(({ id }) => this.drafts.isRunOf(key, id));
     if (open) return this.change({ do: 'switch', id: open.id });
-    const draft = new Map(Documents.drafts()).get(key);
-    if (!draft || !await this.page.loadText(`${Documents.stem(draft.name)}.orrery`, draft.text, true)) return false;
-    this.rename(draft.name, key);
-    return true;
+    const version = this.drafts.find(key);
+    return version ? this.drafts.open(version) : false;
   }
 
   /** @param {{do: string, id: number}} request */
@@ -159,17 +100,16 @@ class Documents {
   async showList(anchor) {
     const answer = await this.run.wait(this.run.core.ask('run_summaries'));
     if (!answer) return;
-    const keys = this.open.map(({ id }) => this.keyOf(id));
-    const open = this.open.map(({ name, edited, current }, i) => (
-      { words: name, then: `${edited ? 'edited; ' : ''}${answer.summaries[i]}`, icon: current ? 'check' : '', act: () => this.page.goOn(keys[i]) }));
-    const kept = Documents.drafts().filter(([key]) => this.keepsDrafts && !keys.includes(key)).map(([key, { name, time }]) => (
-      { words: name, then: `not saved${time ? `, from ${new Date(time).toLocaleString()}` : ''}`, icon: 'clock', act: () => this.page.goOn(key) }));
+    const open = this.open.map(({ id, name, edited, current }, i) => ({ words: name, then: `${edited ? 'edited; ' : ''}${answer.summaries[i]}`,
+      icon: current ? 'check' : '', act: () => this.page.goOn(this.drafts.keyOfRun(id)) }));
+    const kept = this.drafts.closed.map((one) => ({ words: one.value.name, then: `not saved${one.time ? `, from ${new Date(one.time).toLocaleString()}` : ''}`,
+      icon: 'clock', act: () => this.page.goOn(Drafts.keyOf(one)) }));
     this.page.menu.open('Runs', [...open, ...kept], anchor);
   }
 
   /** @param {string} name */
   static stem(name) {
-    return name.replace(/\.(orrery|crank|html)$/, '').replace(/[^\w.-]+/g, '-');
+    return name.replace(/\.(orrery|crank|html)$/, '').replace(/[^\p{L}\p{M}\p{N}_.-]+/gu, '-');
   }
 
   async save() {
@@ -197,7 +137,7 @@ class Documents {
     const discard = async () => {
       const isLast = this.open.length === 1;
       if (!await this.change({ do: 'close', id })) return;
-      if (this.keepsDrafts && !this.page.visit.isActive) Documents.store(this.keyOf(id), null);
+      this.drafts.discard(id);
       if (isLast) await this.page.showStart();
     };
     if (!edited) return discard();

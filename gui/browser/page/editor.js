@@ -28,12 +28,13 @@ class Editor {
   constructor(file, text, onChange) {
     const mode = kEditorModes[file.split('.').at(-1) ?? ''] ?? 'null';
     this.place = make('div', { className: 'editor' });
+    this.isReplacing = false;
     const indent = () => this.view.execCommand(this.view.somethingSelected() ? 'indentMore' : 'insertSoftTab');
     const width = ['javascript', 'text/x-c++src'].includes(mode) ? 2 : 4;
     /** @type {any} */
     this.view = Reflect.get(window, 'CodeMirror')(this.place, { value: text, mode, theme: 'orrery', lineNumbers: true, lineWrapping: true,
       indentUnit: width, tabSize: width, screenReaderLabel: 'Your code', extraKeys: { Tab: indent, 'Shift-Tab': 'indentLess' } });
-    this.view.on('change', onChange);
+    this.view.on('change', () => this.isReplacing || onChange());
     this.letTabLeaveAfterEscape();
   }
 
@@ -51,6 +52,18 @@ class Editor {
   /** @returns {string} */
   get text() {
     return this.view.getValue();
+  }
+
+  /** @param {string} text Replaces the code, and leaves the cursor and the scroll position where they are. */
+  set text(text) {
+    const [cursor, { top }] = [this.view.getCursor(), this.view.getScrollInfo()];
+    this.isReplacing = true;
+    this.view.setValue(text);
+    this.isReplacing = false;
+    // Undo would bring the other version back as an edit of this one.
+    this.view.clearHistory();
+    this.view.setCursor(cursor);
+    this.view.scrollTo(0, top);
   }
 
   /** Call this once the editor is visible, because CodeMirror measures its lines. */

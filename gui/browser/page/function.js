@@ -5,11 +5,12 @@
 class FunctionDesk {
   constructor(seat) {
     Object.assign(this, { seat, page: seat.page, answer: null, task: new TaskText(seat.page.run.core) });
-    this.saver = new CodeSaver((code) => Class.ask('function', { ...code, only_keep: true }));
+    this.versions = new CodeVersions(this.page.work, () => this.editor?.place.offsetParent && this.showVersion());
     const { guide } = this.page;
     const { handOut, codePoints } = guide;
     guide.codePoints = async () => {
-      const best = (await Class.ask(`function?lab=${guide.name}`).catch(() => null))?.best;
+      seat.kept.best = await Class.ask('best').catch(() => seat.kept.best);
+      const best = seat.kept.best[guide.name];
       if (best) return { ...best, note: 'The best version that you have checked counts.' };
       const unchecked = await codePoints.call(guide);
       return unchecked && { ...unchecked, note: 'This lab also has points for code. Write it and press Check it.' };
@@ -26,16 +27,6 @@ class FunctionDesk {
     return others.length ? 'Write the function here' : '';
   }
 
-  exerciseOf(lab) {
-    return lab;
-  }
-
-  // The server's copy, with the edits that it lacked when it was asked.
-  async latest(lab) {
-    const unsaved = structuredClone(this.saver.unsaved.get(this.exerciseOf(lab)));
-    return { ...await Class.ask(`function?lab=${lab}`), ...unsaved };
-  }
-
   // Resolves to null if the editor cannot be loaded.
   prepare(hasProtocol) {
     const { guide, run } = this.page;
@@ -46,24 +37,25 @@ class FunctionDesk {
     const { guide, run } = this.page;
     const lab = guide.name;
     if (!await this.prepare(false)) return;
-    const kept = await this.latest(lab);
-    const given = kept.code ? null : await run.core.ask('file', { path: `${guide.folder}/hand-out/${kept.file}` });
-    const written = () => ({ code: editor.text });
-    const editor = new Editor(kept.file, kept.code || given.text, () => this.keepSoon(lab, written));
-    this.openDesk(`Lab ${guide.lab.number}: ${kept.file}`, lab, written, editor.place);
-    editor.begin();
+    const file = this.seat.kept.functions[lab];
+    if (!file) return void run.complain('This lab has no function that the classroom server can check.');
+    const given = await run.core.ask('file', { path: `${guide.folder}/hand-out/${file}` });
+    const written = () => ({ code: this.editor.text });
+    this.editor = new Editor(file, this.versions.open('function', lab)?.code ?? given.text, () => this.versions.save({ file, ...written() }));
+    this.openDesk(`Lab ${guide.lab.number}: ${file}`, lab, written, this.editor.place);
+    this.editor.begin();
   }
 
-  // `written()`: what is kept and checked.
+  showVersion() {
+    this.editor.text = this.versions.copy.value.code;
+  }
+
+  // `written()`: what is checked.
   openDesk(title, lab, written, ...inner) {
     const said = make('div', { role: 'status' });
     const check = make('button', { type: 'button', className: 'first', onclick: () => this.check(lab, written, said, check) }, 'Check it');
-    this.task.openBeside(title, ...inner, this.saver.warning, make('p', {}, check), said);
+    this.task.openBeside(title, ...inner, ...this.versions.places, make('p', {}, check), said);
     if (this.answer?.lab === lab) this.show(this.answer, said);
-  }
-
-  keepSoon(lab, written) {
-    this.saver.save(this.exerciseOf(lab), { lab, ...written() });
   }
 
   async check(lab, written, said, button) {
@@ -71,12 +63,12 @@ class FunctionDesk {
     button.disabled = true;
     said.replaceChildren('Compiling and testing. This takes a few seconds.');
     try {
-      // A check saves the code too, so no older version may follow it.
-      await this.saver.flush();
       this.answer = { ...await Class.ask('function', { lab, ...code }), lab };
+      const { trouble, points, of } = this.answer;
+      if (!trouble && points > (this.seat.kept.best[lab]?.points ?? -1)) this.seat.kept.best[lab] = { points, of };
       this.show(this.answer, said);
     } catch (error) {
-      said.replaceChildren(error.message);
+      said.replaceChildren(`Your code was not checked. ${error.message}`);
     }
     button.disabled = false;
   }
@@ -109,6 +101,6 @@ class FunctionDesk {
       await page.visit.end();
       this.open();
     };
-    Class.say(`${this.itsPart} Press Step: ${why}`, 'Back to your code', back);
+    page.visit.notice.say(`${this.itsPart} Press Step: ${why}`, ['Back to your code', back]);
   }
 }

@@ -3,6 +3,15 @@
 /// <reference path="./armed_crashes.js" />
 /// <reference path="./bugs.js" />
 /// <reference path="./documents.js" />
+/// <reference path="./code_versions.js" />
+/// <reference path="./drafts.js" />
+/// <reference path="./kept_journal.js" />
+/// <reference path="./lab_records.js" />
+/// <reference path="./notice.js" />
+/// <reference path="./versions.js" />
+/// <reference path="./work_store.js" />
+/// <reference path="./work_warning.js" />
+/// <reference path="./working_copy.js" />
 /// <reference path="./editor.js" />
 /// <reference path="./figure.js" />
 /// <reference path="./figure_parts.js" />
@@ -144,6 +153,9 @@ interface PageApi {
   host: PanelHost;
   documents: Documents;
   visit: Visit;
+  work: WorkStore;
+  records: LabRecords;
+  leaveVisit(): Promise<void>;
   toolbar: Toolbar;
   itemMenu: ItemMenu;
   why: Why;
@@ -161,7 +173,7 @@ interface PageApi {
   guide: { lab: { part: number; task: string; question: object | null; closing: string[]; over: boolean } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
     codePoints(): Promise<{ points: number; of: number; note: string } | null>; leave(): Promise<void>;
     tell(request: object): Promise<boolean>;
-    open(lab: object, record?: string, part?: number): Promise<boolean> };
+    open(lab: object, where?: { isAnew?: boolean; part?: number }): Promise<boolean> };
   start: { gallery: BugGallery; figure: { queue: Promise<unknown> } | null };
   showRun(isShown: boolean): void;
   showStart(place?: 'front' | 'lab-map' | 'gallery' | 'story', query?: string): Promise<void>;
@@ -183,7 +195,6 @@ declare const fflate: { zipSync(files: Record<string, Uint8Array>, options: { mt
 declare const Console: { offerFocus(element: HTMLElement): void; typingEnded(): Promise<void> };
 declare const Words: { page(markdown: string): HTMLElement[] };
 declare const Core: { ofPage(): CoreApi };
-declare const Guide: { kept(lab: string): string };
 declare const Icons: { make(name: string): SVGElement | null };
 declare const Kept: { get(name: string, otherwise?: unknown): any; set(name: string, value: unknown): boolean };
 declare function showHelp(page: PageApi): void;

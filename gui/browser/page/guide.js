@@ -1,15 +1,16 @@
 // The lab guide, a panel: what it tells, its questions and tasks, and the points.
-//   used by: page.js    uses: run.js, words.js, kept.js, files.js
+//   used by: page.js    uses: run.js, words.js, lab_records.js, files.js
 'use strict';
 
 class Guide {
-  constructor(run, draft, host, help, visit) {
-    Object.assign(this, { run, draft, host, visit, lab: null, number: 0, name: '', way: [], runId: null, turn: 0 });
+  constructor(run, draft, host, help, { visit, work, records }) {
+    Object.assign(this, { run, draft, host, visit, work, records, lab: null, number: 0, name: '', way: [], runId: null, turn: 0 });
     this.panel = host.add(new Panel({ name: 'lab', title: 'Lab', help }, at('guide')));
     run.addEventListener('view', () => this.showStrip());
     at('to-guide').onclick = () => host.reveal('lab');
     run.addEventListener('stand', () => this.follow());
     run.addEventListener('typed', () => this.warnBeforeTask());
+    this.listenToWork();
     at('continue').onclick = () => this.goOn();
     // The second click of a double click would land on whatever the first one brought up.
     at('guide').addEventListener('click', (event) => {
@@ -26,38 +27,37 @@ class Guide {
     return this.isOpen && !this.lab.over && this.lab.task !== 'done';
   }
 
-  static kept(name) {
-    return Guide.ownRecord(name, Kept.get('labs', {})[name] ?? '');
-  }
-
-  // All open labs share one record file in the core. This drops the other labs' entries, which may be outdated.
-  static ownRecord(name, text) {
-    try {
-      const entries = Object.entries(JSON.parse(text)).filter(([key]) => key.startsWith(`${name} `) || !/^\S+ \d+ /.test(key));
-      return `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
-    } catch {
-      // The core explains what is wrong with a damaged record.
-      return text;
-    }
+  listenToWork() {
+    // The labs whose records have grown elsewhere since the core was given them.
+    this.outdated = new Set();
+    this.work.addEventListener('arrived', ({ detail: { kind, name } }) => {
+      if (kind !== 'record') return;
+      this.outdated.add(name);
+      if (this.lab?.name === name) this.keep();
+    });
   }
 
   // Where the student left this lab: its part, and what `open` needs to return to the same step.
-  static place(name) {
-    return Kept.get('places', {})[name];
+  place(name) {
+    return this.work.noted(`place ${name}`);
   }
 
   // The same for one part, which need not be the last that the student visited.
-  static placeIn(name, part) {
-    return Guide.place(name)?.part === part ? Guide.place(name) : Guide.place(`${name} ${part}`);
+  placeIn(name, part) {
+    return this.place(name)?.part === part ? this.place(name) : this.place(`${name} ${part}`);
   }
 
-  // Opens the lab where it was left. With a `record` from a file, or the first time, it opens at the first part that is not done.
-  async open({ name }, record, part = record ? undefined : Guide.place(name)?.part) {
-    const resume = record ? undefined : Guide.placeIn(name, part);
+  // Opens the lab where it was left. With `isAnew`, or the first time, it opens at the first part that is not done.
+  async open({ name }, { isAnew = false, part = isAnew ? undefined : this.place(name)?.part } = {}) {
+    const resume = isAnew ? undefined : this.placeIn(name, part);
+    const left = isAnew || this.place(name) ? undefined : this.work.noted(`left ${name}`);
+    this.outdated.delete(name);
+    const record = await this.run.wait(this.records.text(name));
+    if (record === null) return false;
     // An answer that follow() still waits for describes the previous lab.
     this.turn += 1;
     Object.assign(this, { lab: null, way: [] });
-    const lab = await this.run.lab({ do: 'open', lab: name, record: record || Guide.kept(name) || '{}', part, resume });
+    const lab = await this.run.lab({ do: 'open', lab: name, record, part, resume, left });
     if (!lab) return false;
     this.take(lab);
     // The caller puts the focus into the guide, which must be on screen by then.
@@ -123,18 +123,28 @@ class Guide {
     this.show();
   }
 
+  // Adds the core's work to the stored record and the other way round. Returns the whole record, or null if it has nothing.
   async keep() {
     if (this.visit.isActive) return null;
-    const { name, number, lab } = this;
-    const answer = await this.run.wait(this.run.core.ask('lab', { do: 'record' }));
-    Kept.set('places', { ...Kept.get('places', {}), [name]: lab.over ? undefined : lab.place, [`${name} ${lab.part}`]: lab.place });
-    const text = Guide.ownRecord(name, answer?.lab?.text ?? '');
-    // The student has only read so far, or another lab has replaced the file since this one last changed.
-    const hasWork = (record) => record.includes(`"${name} `);
-    if (!hasWork(text)) return hasWork(Guide.kept(name)) ? Guide.kept(name) : null;
-    Kept.set('labs', { ...Kept.get('labs', {}), [name]: text });
-    Kept.set('last', { number, name });
-    return text;
+    const { name, lab, run, work } = this;
+    this.notePlace(name, lab);
+    const answer = await run.wait(run.core.ask('lab', { do: 'record' }));
+    const isOutdated = this.outdated.delete(name);
+    const record = answer && await run.wait(this.records.add(name, answer.lab?.text));
+    if (!record) return null;
+    if (!isOutdated) work.note('last', name);
+    if (isOutdated && this.lab?.name !== name) this.outdated.add(name);
+    else if (isOutdated) await this.tell({ do: 'add', record });
+    return record;
+  }
+
+  // A tab that only follows another one must not move the place back.
+  notePlace(name, { over, part, place }) {
+    const here = JSON.stringify([name, over, place]);
+    if (here === this.notedPlace) return;
+    this.notedPlace = here;
+    this.work.note(`place ${name}`, over ? null : place);
+    this.work.note(`place ${name} ${part}`, place);
   }
 
   async leave() {

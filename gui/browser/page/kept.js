@@ -1,5 +1,5 @@
-// What the browser keeps of the reader's for the next visit: labs' records, the free run, the look.
-//   used by: guide.js, start.js, look.js    from: localStorage; a browser that keeps nothing is no trouble
+// The reader's settings, which the browser keeps for the next visit. Their work is in work_store.js.
+//   used by: start.js, look.js    from: localStorage; a browser that keeps nothing is no trouble
 'use strict';
 
 const kKept = 'orrery';
@@ -33,7 +33,7 @@ const Kept = {
 
   // Takes over the changes that a killed browser had not written yet.
   async recover() {
-    Kept.journal = new KeptJournal();
+    Kept.journal = new KeptJournal('orrery-journal');
     const changes = await Kept.journal.read();
     const last = Kept.get('serial', Infinity);
     for (const { name, value, serial } of changes) if (serial > last) Kept.set(name, value);

@@ -9,6 +9,11 @@ class KeptJournal {
   /** @type {IDBDatabase | null} Null if the browser stores nothing. */
   database = null;
 
+  /** @param {string} name The database's. */
+  constructor(name) {
+    this.name = name;
+  }
+
   /**
    * @template T
    * @param {IDBRequest<T>} request
@@ -24,7 +29,7 @@ class KeptJournal {
   /** @returns {Promise<KeptChange[]>} */
   async read() {
     try {
-      const opening = indexedDB.open('orrery-journal');
+      const opening = indexedDB.open(this.name);
       opening.onupgradeneeded = () => opening.result.createObjectStore('changes', { keyPath: 'name' });
       this.database = await KeptJournal.resultOf(opening);
       return await KeptJournal.resultOf(this.database.transaction('changes').objectStore('changes').getAll());
@@ -35,8 +40,18 @@ class KeptJournal {
 
   /** @param {KeptChange} change */
   add(change) {
+    this.write((changes) => changes.put(change));
+  }
+
+  /** @param {string} name */
+  remove(name) {
+    this.write((changes) => changes.delete(name));
+  }
+
+  /** @param {(changes: IDBObjectStore) => unknown} act */
+  write(act) {
     try {
-      this.database?.transaction('changes', 'readwrite').objectStore('changes').put(change);
+      if (this.database) act(this.database.transaction('changes', 'readwrite').objectStore('changes'));
     } catch {
       this.database = null; // the user has cleared the site's data
     }

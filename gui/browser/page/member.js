@@ -10,45 +10,47 @@ class MemberDesk extends FunctionDesk {
     return /orrery grade \d+ -- /.test(text) ? 'Write the program here' : '';
   }
 
-  // All Raft labs share one program.
-  exerciseOf() {
-    return 'program';
+  // All Raft labs share one program in each language.
+  async open() {
+    const { guide, work } = this.page;
+    if (!await this.prepare(true)) return;
+    const { languages } = this.seat.kept;
+    this.openLanguage(guide.name, [work.noted('language'), 'python', ...Object.keys(languages)].find((one) => one in languages));
   }
 
-  async open() {
-    const { guide } = this.page;
-    if (!await this.prepare(true)) return;
-    const kept = await this.latest(guide.name);
-    const first = kept.languages.python ? 'python' : Object.keys(kept.languages)[0];
-    this.languages = kept.languages;
-    this.language = kept.language || first;
-    this.files = kept.files.start ? kept.files : { ...kept.languages[this.language] };
-    this.showFile(guide.name);
+  openLanguage(lab, language) {
+    Object.assign(this, { lab, language, files: this.versions.open('program', language) ?? { ...this.seat.kept.languages[language] } });
+    this.showFile();
+  }
+
+  save() {
+    this.versions.save(this.files);
+    this.page.work.note('language', this.language);
+  }
+
+  showVersion() {
+    const before = Object.keys(this.files).join();
+    this.files = this.versions.copy.value;
+    if (before === Object.keys(this.files).join()) this.editor.text = this.files[this.file];
+    else this.showFile();
   }
 
   get main() {
     return Object.keys(this.files).find((name) => /^node\./i.test(name)) ?? Object.keys(this.files).find((name) => name !== 'start');
   }
 
-  showFile(lab, name = this.main) {
-    const written = () => {
-      this.files[name] = editor.text;
-      return { language: this.language, files: this.files };
-    };
-    const editor = new Editor(name, this.files[name], () => this.keepSoon(lab, written));
-    const change = (what) => () => {
-      written();
-      what();
-    };
-    const files = this.choice('File', Object.keys(this.files), name, (other) => change(() => this.showFile(lab, other))());
-    this.openDesk(`Lab ${this.page.guide.lab.number}: your program`, lab, written, make('p', {}, this.chooseLanguage(lab), ' ', files, ' ', this.bring(lab, written)), editor.place);
-    editor.begin();
-  }
-
-  replaceFiles(lab, language, files, shown = undefined) {
-    Object.assign(this, { language, files });
-    this.keepSoon(lab, () => ({ language, files }));
-    this.showFile(lab, shown);
+  showFile(name = this.main) {
+    this.file = name;
+    this.editor = new Editor(name, this.files[name], () => {
+      this.files[name] = this.editor.text;
+      this.save();
+    });
+    const languages = this.choice('Language', Object.keys(this.seat.kept.languages), this.language, (language) => this.openLanguage(this.lab, language), kNames);
+    const files = this.choice('File', Object.keys(this.files), name, (other) => this.showFile(other));
+    const refusal = make('span', { id: 'upload-refusal', className: 'bad', role: 'alert' });
+    this.openDesk(`Lab ${this.page.guide.lab.number}: your program`, this.lab, () => ({ language: this.language, files: this.files }),
+      make('p', {}, languages, ' ', files, ' ', this.bring(refusal), ' ', refusal), this.editor.place);
+    this.editor.begin();
   }
 
   choice(label, names, chosen, choose, words = {}) {
@@ -56,29 +58,18 @@ class MemberDesk extends FunctionDesk {
     return make('label', {}, `${label} `, make('select', { onchange: ({ target }) => choose(target.value) }, ...options));
   }
 
-  // Another language begins with its smallest member.
-  chooseLanguage(lab) {
-    return this.choice('Language', Object.keys(this.languages), this.language, (language) => {
-      const isSure = confirm(`Replace what you have written with the ${kNames[language]} starter code?`);
-      if (isSure) this.replaceFiles(lab, language, { ...this.languages[language] });
-      else this.showFile(lab);
-    }, kNames);
-  }
-
   // Files from the student's own computer, each in the place of the one that has its name.
-  bring(lab, written) {
+  bring(refusal) {
     const take = async ({ target }) => {
-      const uploaded = await ProgramSheet.readUpload([...target.files], this.files, (problem) => this.saver.warn(problem));
+      const uploaded = await ProgramSheet.readUpload([...target.files], this.files, (problem) => refusal.replaceChildren(problem));
       target.value = '';
       if (!uploaded) return;
-      const { language, files } = written();
-      this.replaceFiles(lab, language, { ...files, ...uploaded }, Object.keys(uploaded)[0]);
-      const refusal = await this.saver.flush();
-      if (!refusal) return;
-      // The editor cannot delete a file, so a refused one would block every later save.
-      this.replaceFiles(lab, language, files);
-      await this.saver.flush();
-      this.saver.warn(`The files were not uploaded. ${refusal}`);
+      // The editor cannot delete a file, so one that the server refuses would block every later check.
+      const problem = await Class.ask('vet', { files: { ...this.files, ...uploaded } }).then(() => '', ({ message }) => message);
+      if (problem) return void refusal.replaceChildren(`The files were not uploaded. ${problem}`);
+      Object.assign(this.files, uploaded);
+      this.save();
+      this.showFile(Object.keys(uploaded)[0]);
     };
     return make('label', {}, 'Upload files ', make('input', { type: 'file', multiple: true, onchange: take }));
   }

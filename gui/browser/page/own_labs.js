@@ -1,6 +1,6 @@
 // Opens a lab that a teacher has written, from a zip archive of its folder or from its script alone. The browser keeps it for the next visit.
 /// <reference path="./globals.d.ts" />
-/* global Files, Kept, unzipped */
+/* global Files, unzipped, WorkingCopy */
 /* exported OwnLabs */
 'use strict';
 
@@ -48,7 +48,7 @@ const OwnLabs = {
    * @param {File} file
    * @param {string} text
    */
-  async add({ run: { core } }, file, text) {
+  async add({ run: { core }, work }, file, text) {
     if (document.body.dataset.class) throw new Error('A class has only the labs that its teacher serves. Choose All labs to see them.');
     const [folder, files] = await OwnLabs.read(file, text);
     const script = files['scenario.crank'];
@@ -60,6 +60,6 @@ const OwnLabs = {
     files['lab.md'] ??= `# Lab ${number}: ${file.name}\n`;
     const placed = Object.fromEntries(Object.entries(files).map(([path, one]) => [`labs/${String(number).padStart(2, '0')}-${name}/${path}`, one]));
     await core.ask('keep', { files: placed });
-    return { name, keep: () => Kept.set('own_labs', { ...Kept.get('own_labs', {}), ...placed }) };
+    return { name, keep: () => new WorkingCopy(work, 'lab', name).save(placed) };
   },
 };

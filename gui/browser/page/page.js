@@ -3,12 +3,15 @@
 'use strict';
 
 class Page {
-  // `look`: the core's colors, fonts, icons, views and layouts.
-  constructor(core, look) {
+  // `look`: the core's colors, fonts, icons, views and layouts. `student`: the ID that a class has given the user.
+  constructor(core, look, work, student) {
     const run = new Run(core);
     const draft = (line) => this.console.draft(line);
     this.run = run;
+    this.work = work;
+    this.records = new LabRecords(work, core, student);
     this.visit = new Visit(this);
+    this.workWarning = new WorkWarning(work);
     this.menu = new Menu(at('menu'));
     this.console = new Console(run, () => (this.host.panels.get('scenario').isVisible ? this.scenario : null));
     this.queue = new InputQueue(this);
@@ -19,7 +22,7 @@ class Page {
     this.host.add(new PreviewsPanel(look.help.previews, this));
     addListPanels(this, look.help);
     this.documents = new Documents(this, !Shared.isThere() && !Beside.isThere());
-    this.guide = new Guide(run, draft, this.host, look.help.lab, this.visit);
+    this.guide = new Guide(run, draft, this.host, look.help.lab, this);
     this.why = new Why(this, look.help.why);
     this.scenario = new Scenario(this, look.help);
     this.promptPlace = new PromptPlace(run, this.host.panels.get('scenario').body);
@@ -103,7 +106,7 @@ class Page {
   // `place` and `query`: see Start.show.
   async showStart(place = 'front', query = '') {
     await this.leaveVisit();
-    await this.documents.keep();
+    await this.documents.drafts.keep();
     if (!at('run').hidden) await this.router?.update();
     this.router?.push();
     await this.why.close();
@@ -141,9 +144,25 @@ class Page {
     return went;
   }
 
-  // `record`: from a file; otherwise the one that was kept.
-  beginLab(lab, record) {
-    return this.enter(() => this.guide.open(lab, record), 'overview');
+  beginLab(lab) {
+    return this.enter(() => this.guide.open(lab), 'overview');
+  }
+
+  // The file's attempts join those that are here. Another student's are only shown.
+  async openRecord({ name }, text) {
+    const other = await this.records.addFile(text).catch((error) => void this.run.complain(error.message));
+    if (other === undefined) return false;
+    if (!other) return this.enter(() => this.guide.open({ name }, { isAnew: true }), 'overview');
+    await this.visit.begin('student', async () => {
+      await Page.giveOwnLabs(this.run.core, this.work);
+      await this.run.core.ask('lab', { do: 'open', lab: name, record: text });
+    });
+    this.visit.notice.say(`This is the record of ${other}. It is not added to yours, and nothing that you do in it is kept.`, ['Back to mine', () => this.visit.end()]);
+    return true;
+  }
+
+  static giveOwnLabs(core, work) {
+    return Promise.all(work.allOf('lab').reverse().map(({ value }) => core.ask('keep', { files: value })));
   }
 
   // To an open run, or to a draft.
@@ -167,9 +186,9 @@ class Page {
     const name = text.match(/^\s*\{\s*(?:"(?:format|student)":.*,\s*)*"([^\s"]+) \d+ [a-z]+"/)?.[1];
     const { labs } = await this.run.core.ask('labs');
     const lab = labs.find((one) => one.name === name);
-    if (lab) return this.beginLab(lab, text);
+    if (lab) return this.openRecord(lab, text);
     // What can't be opened changes nothing.
-    if (!await this.loadText(file.name.replace(/[^\w.-]+/g, '_'), text)) return this.run.complain(this.run.stand.refused);
+    if (!await this.loadText(file.name.replace(/[^\p{L}\p{M}\p{N} _.-]+/gu, '_'), text)) return this.run.complain(this.run.stand.refused);
     return this.enter(() => this.run.act('stand'));
   }
 
@@ -180,17 +199,20 @@ class Page {
 
   static async begin(core) {
     at('loading').hidden = !at('start').hidden && !document.body.dataset.class;
-    await Promise.all([core.ready, Kept.recover()]);
-    if (!document.body.dataset.class && Kept.get('own_labs')) await core.ask('keep', { files: Kept.get('own_labs') });
+    const [inClass] = await Promise.all([document.body.dataset.class && Class.ask('kept'), Kept.recover()]);
+    const work = new WorkStore(inClass ? inClass.owner : 'local');
+    await Promise.all([core.ready, work.open(new KeptJournal('orrery-work'))]);
+    if (!inClass) EarlierWork.load(work);
+    await Page.giveOwnLabs(core, work);
     Icons.look = await core.ask('look');
     Icons.fill();
-    const page = new Page(core, Icons.look);
+    const page = new Page(core, Icons.look, work, inClass ? inClass.id : '');
     at('loading').hidden = true;
     at('bar').classList.remove('unready');
     const shared = Shared.isThere() ? new Shared(page.run, page.host) : null;
     // A class's server compiles and grades programs itself.
-    if (!document.body.dataset.class) page.program = new ProgramSheet(page);
-    if (document.body.dataset.class) await Class.begin(page); // class.js, which a class's server adds
+    if (!inClass) page.program = new ProgramSheet(page);
+    if (inClass) await Class.begin(page, inClass); // class.js, which a class's server adds
     else if (shared) await page.enter(async () => await shared.open() && page.documents.rename(shared.title), 'overview');
     else if (Beside.isThere()) new Beside(page).begin();
     else await (page.router = new Router(page)).restore();

@@ -1,6 +1,6 @@
 // The sheet in which a student writes a Raft program, grades it, opens its failures in the debugger and downloads it.
 /// <reference path="./globals.d.ts" />
-/* global at, Editor, Files, Guide, Kept, kLanguages, kRaftLabs, make, ProgramStore, TaskText, zipOf */
+/* global at, Editor, Files, Kept, kLanguages, kRaftLabs, make, ProgramStore, TaskText, zipOf */
 /* exported ProgramSheet */
 'use strict';
 
@@ -18,7 +18,9 @@ class ProgramSheet {
   /** @param {PageApi} page */
   constructor(page) {
     this.page = page;
-    this.store = new ProgramStore(page.run.core);
+    this.store = new ProgramStore(page.run.core, page.work, () => this.showVersion());
+    /** @type {Editor | null} */
+    this.editor = null;
     this.lab = Kept.get('program-lab', kRaftLabs.first);
     /** @type {{number: number, name: string, title: string}[]} */
     this.labs = [];
@@ -33,9 +35,6 @@ class ProgramSheet {
     this.gradeButton = sheetButton('Grade', () => (this.isGrading ? this.store.stop() : this.grade()), 'first');
     at('to-program').onclick = () => this.open();
     at('sheet').addEventListener('close', () => this.installKept());
-    addEventListener('beforeunload', (event) => {
-      if (Object.keys(this.store.unsaved).length) event.preventDefault();
-    });
     this.joinGuide();
     page.run.addEventListener('layout', () => this.installKept());
   }
@@ -43,7 +42,7 @@ class ProgramSheet {
   /** Lets a run of the student's program continue after a reload, or be replayed with the latest edits. */
   async installKept() {
     const { page: { host, run }, store } = this;
-    if (this.isInstalled || !host.layout?.has_program || !Kept.get('program')) return;
+    if (this.isInstalled || !host.layout?.has_program || !this.page.work.allOf('program').length) return;
     this.isInstalled = true;
     at('to-program').hidden = false;
     await store.load();
@@ -61,9 +60,7 @@ class ProgramSheet {
       this.showOffer();
       return show.call(guide);
     };
-    guide.codePoints = async () => (this.isInRaftLab
-      ? { points: 0, of: 0, ...Kept.get('program-points', {})[guide.number], note: 'These are the points of the last time that you graded your program here.' }
-      : codePoints.call(guide));
+    guide.codePoints = async () => (this.isInRaftLab ? this.store.points(guide.number) : codePoints.call(guide));
   }
 
   /** Says at the start of a lab whether its programming task can be done here. */
@@ -122,7 +119,7 @@ class ProgramSheet {
   showHelp() {
     if (this.isGrading) return;
     this.result.replaceChildren(...['Grade (Ctrl+Enter) runs your program as the members of simulated clusters, with the tests of orrery grade.',
-      'You extend one program from lab to lab. This browser keeps it as you type.',
+      'You extend one program from lab to lab.',
       'Tab indents. To leave the editor, press Escape and then Tab.'].map((words) => make('p', { className: 'label' }, words)));
   }
 
@@ -130,7 +127,7 @@ class ProgramSheet {
     const { store } = this;
     if (file !== this.file) this.scroll = 0;
     const name = this.file = Object.hasOwn(store.files, file) ? file : store.mainFile;
-    const editor = new Editor(name, store.files[name], () => this.write(name, editor.text));
+    const editor = this.editor = new Editor(name, store.files[name], () => this.write(name, editor.text));
     const upload = make('input', { type: 'file', multiple: true, hidden: true, onchange: () => this.upload([...upload.files ?? []]) });
     const tools = make('div', { className: 'tools' }, this.gradeButton,
       sheetChoice('Lab', this.labs.map((one) => [String(one.number), `${one.number}. ${one.title}`]), String(this.lab), (lab) => this.chooseLab(Number(lab))),
@@ -144,7 +141,7 @@ class ProgramSheet {
       event.preventDefault();
       if (event.key === 'Enter' && !this.isGrading) this.grade();
     };
-    this.task.openBeside('Your Raft program', tools, editor.place, this.result).onkeydown = onkeydown;
+    this.task.openBeside('Your Raft program', tools, ...store.versions.places, editor.place, this.result).onkeydown = onkeydown;
     editor.begin();
     editor.view.scrollTo(0, this.scroll);
     editor.view.on('scroll', () => { this.scroll = editor.view.getScrollInfo().top; });
@@ -157,7 +154,16 @@ class ProgramSheet {
   write(name, text) {
     this.store.files[name] = text;
     this.isInstalled = false;
-    if (!this.store.save()) this.warning.textContent = 'This browser cannot keep your program. Download it before you leave.';
+    this.store.save();
+  }
+
+  showVersion() {
+    const { editor, store: { files } } = this;
+    this.isInstalled = false;
+    if (!editor?.place.offsetParent) return;
+    const listed = [...at('sheet').querySelectorAll('select[aria-label=File] option')].map((one) => one.textContent);
+    if (String(listed) === String(Object.keys(files))) editor.text = files[this.file];
+    else this.show();
   }
 
   /**
@@ -183,9 +189,9 @@ class ProgramSheet {
     return this.show(files.find(({ name }) => name !== 'start')?.name);
   }
 
-  download() {
+  async download() {
     const name = this.labName;
-    const record = Guide.kept(name);
+    const record = await this.page.records.add(name, '');
     Files.save(`${name}.zip`, zipOf({ ...this.store.files, ...record ? { [`${name}.json`]: record } : {} }));
   }
 

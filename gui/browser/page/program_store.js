@@ -1,6 +1,6 @@
 // Keeps the student's Raft program in the browser, one for each language, and grades it in a worker of its own.
 /// <reference path="./globals.d.ts" />
-/* global Core, Kept */
+/* global CodeVersions, Core, Versions */
 /* exported ProgramStore, kLanguages, kRaftLabs */
 'use strict';
 
@@ -14,14 +14,21 @@ const kHashSeeds = 3; // the first lab compares a program's replies in this many
 /** @typedef {{points: number, of: number, lost: LostRule[]}} ProgramGrade */
 
 class ProgramStore {
-  /** @param {CoreApi} core */
-  constructor(core) {
+  /**
+   * @param {CoreApi} core
+   * @param {WorkStore} work
+   * @param {() => unknown} onSwitch Called when `files` has become another version.
+   */
+  constructor(core, work, onSwitch) {
     this.core = core;
+    this.work = work;
+    this.versions = new CodeVersions(work, () => {
+      this.files = this.versions.copy?.value;
+      onSwitch();
+    });
     this.language = '';
     /** @type {Record<string, string>} */
     this.files = {};
-    /** @type {Record<string, Record<string, string>>} Programs for which the browser's storage had no room. */
-    this.unsaved = {};
     /** @type {CoreApi | null} */
     this.grader = null;
     this.pythonFolder = '';
@@ -43,10 +50,10 @@ class ProgramStore {
 
   /** @param {string} [language] By default, the one that was used last. */
   async load(language) {
-    const kept = Kept.get('program', {});
-    const wanted = language ?? (this.language || kept.language);
+    const wanted = language ?? (this.language || this.work.noted('language'));
     const chosen = wanted in kLanguages ? wanted : await this.whyNoPython() ? 'javascript' : 'python';
-    this.files = this.unsaved[chosen] ?? kept[chosen] ?? await this.starter(chosen);
+    const starter = await this.starter(chosen);
+    this.files = this.versions.open('program', chosen) ?? starter;
     this.language = chosen;
   }
 
@@ -55,12 +62,26 @@ class ProgramStore {
     return (await this.core.ask('files', { folder: `${kStarterFolder}/${language}` })).files;
   }
 
-  /** Returns false if the browser cannot keep it. */
   save() {
-    const isKept = Kept.set('program', { ...Kept.get('program', {}), language: this.language, [this.language]: this.files });
-    if (isKept) delete this.unsaved[this.language];
-    else this.unsaved[this.language] = this.files;
-    return isKept;
+    this.versions.save(this.files);
+    this.work.note('language', this.language);
+  }
+
+  get versionId() {
+    const base = this.versions.copy?.base;
+    return base ? Versions.idOf(base) : this.language;
+  }
+
+  /**
+   * The points of the lab's last grading, and whether they are those of the program as it is now.
+   * @param {number} lab
+   */
+  async points(lab) {
+    await this.load();
+    const { points = 0, of = 0, version } = this.work.noted(`points ${lab}`) ?? {};
+    if (!of) return { points, of, note: 'You have not graded your program for this lab yet.' };
+    if (version === this.versionId) return { points, of, note: 'These are the points of your program as it is now.' };
+    return { points: 0, of: 0, note: `Your program has changed since it earned ${points} of ${of} points. Grade it to see what it earns now.` };
   }
 
   /** The last line of the file `start`, as in `orrery grade`. */
@@ -87,7 +108,7 @@ class ProgramStore {
    * @returns {Promise<ProgramGrade>}
    */
   async grade(lab, onProgress) {
-    const { command } = this;
+    const { command, versionId } = this;
     const program = await this.program(lab === kRaftLabs.first ? kHashSeeds : 1);
     await ProgramStore.checkSyntax(program.files);
     const grader = this.grader ??= Object.assign(Core.ofPage(), { onHang: (/** @type {string} */ why) => this.stop(why) });
@@ -95,7 +116,7 @@ class ProgramStore {
     try {
       const [, grade] = await Promise.all([grader.install(program), grader.ask('grade_program', { lab, command })]);
       if (grade.refused) throw new Error(grade.refused.replace(/ The run is back.*/, ''));
-      Kept.set('program-points', { ...Kept.get('program-points', {}), [lab]: { points: grade.points, of: grade.of } });
+      this.work.note(`points ${lab}`, { points: grade.points, of: grade.of, version: versionId });
       return grade;
     } catch (error) {
       this.stop();

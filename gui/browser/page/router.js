@@ -1,7 +1,7 @@
 // Connects the page to the browser's history. Going to the start page, a lab or a cluster adds an entry; whatever happens
 // there updates that entry. address.js has the format of the URL.
 /// <reference path="./globals.d.ts" />
-/* global Address, at, Documents, Kept, make, openSheet */
+/* global Address, at, Kept, make, openSheet */
 /* exported Router */
 'use strict';
 
@@ -20,7 +20,7 @@ class Router {
     this.origins = new Map();
     /** @type {Promise<void>} */
     this.restored = Promise.resolve();
-    for (const name of ['stand', 'layout']) page.run.addEventListener(name, () => this.updateSoon());
+    for (const name of ['stand', 'layout', 'drafted']) page.run.addEventListener(name, () => this.updateSoon());
     addEventListener('popstate', () => this.restore());
     addEventListener('beforeunload', () => this.cancelUpdate());
   }
@@ -59,14 +59,16 @@ class Router {
 
   async update() {
     clearTimeout(this.timer);
-    if (this.isRestoring || at('run').hidden) return;
+    if (this.isRestoring || at('run').hidden || this.page.visit.isActive) return;
     const { entry, page: { run, guide, host, documents } } = this;
     const { id, name } = documents.current;
     const view = host.layout?.name;
     const state = guide.lab ? { lab: guide.name, part: guide.lab.part + 1, view } : { step: run.stand.step, view, run: await documents.textOf(id) };
-    const fragment = await Address.encode(state);
+    // A fault that is only previewed stays out of the address.
+    if (state.run === null) return;
+    const fragment = await Address.encode({ ...state, run: state.run });
     // The key lets Back and reload return to the run itself, and not to a copy from the link.
-    if (entry === this.entry) history.replaceState({ key: documents.keyOf(id), name, origin: this.origins.get(id) }, '', fragment);
+    if (entry === this.entry) history.replaceState({ key: documents.drafts.keyOfRun(id), name, origin: this.origins.get(id) }, '', fragment);
   }
 
   /** Shows what the URL says. Quick presses of Back are handled one after the other. */
@@ -110,18 +112,19 @@ class Router {
     const lab = labs.find((one) => one.name === name || one.number === Number(name));
     if (!lab) throw new Error(`There is no lab named ${name}. Choose All labs to see them.`);
     // In the student's own history, the place that the guide has kept is newer than the address.
-    await page.enter(() => page.guide.open(lab, undefined, part && !history.state ? part - 1 : undefined), view ?? 'overview');
+    await page.enter(() => page.guide.open(lab, { part: part && !history.state ? part - 1 : undefined }), view ?? 'overview');
   }
 
   /** @param {PageState} state */
   async openRun({ run: linked, step, view, source, isFromText, setup = [] }) {
     const { page, page: { run, documents } } = this;
+    await page.leaveVisit();
     await page.guide.leave();
     /** @type {TextOrigin | undefined} */
     const origin = isFromText ? Kept.get('origin') : history.state?.origin;
     const begin = async () => {
       // An address of an earlier release has no key.
-      if (await documents.reopen(history.state?.key ?? (linked ? '' : Documents.drafts()[0]?.[0]))) return true;
+      if (await documents.reopen(history.state?.key ?? (linked ? '' : documents.drafts.newestKey))) return true;
       if (!linked) throw new Error('That run was too large for a link, and this browser does not have it. Ask the sender for the run as a file.');
       if (!await page.loadText('link.orrery', linked)) throw new Error(run.stand.refused);
       documents.rename(history.state?.name ?? origin?.title ?? 'Shared run');

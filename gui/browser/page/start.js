@@ -24,7 +24,7 @@ class Start {
   take(button) {
     const { page } = this;
     const ways = {
-      lab: () => page.beginLab(Kept.get('last') ?? this.labs[0]),
+      lab: () => page.beginLab(this.lastLab ?? this.labs[0]),
       book: () => location.assign('book/01-put.html'),
       raft: () => page.beginLab(this.labs.find((one) => one.name === 'it-answers')),
       labs: () => page.showStart('lab-map'),
@@ -33,7 +33,7 @@ class Start {
       questions: () => page.showStart('gallery', 'questions'),
       explore: () => page.beginFree(),
       open: () => page.open(),
-      reopen: () => page.goOn(Documents.drafts()[0][0]),
+      reopen: () => page.goOn(page.documents.drafts.newestKey),
       drafts: () => page.documents.showList(button),
       empty: () => page.beginFree(true),
       front: () => page.showStart(),
@@ -43,7 +43,7 @@ class Start {
 
   // `place`: 'front', 'lab-map', 'gallery' or 'story'. `query` is what the gallery searches for, or the story's bug.
   async show(place, query) {
-    const { labs, tracks } = await this.run.core.ask('labs', { records: Kept.get('labs', {}) });
+    const { labs, tracks } = await this.run.core.ask('labs', { records: await this.page.records.all() });
     this.labs = labs;
     for (const id of ['front', 'lab-map', 'gallery', 'story']) at(id).hidden = id !== place;
     if (place === 'story') return this.gallery.showStory(query);
@@ -62,15 +62,17 @@ class Start {
     return this.showFront();
   }
 
+  get lastLab() {
+    return this.labs.find(({ name }) => name === this.page.work.noted('last'));
+  }
+
   async showFront() {
-    const last = Kept.get('last');
-    const next = last && Guide.place(last.name);
-    if (last) at('next-lab').textContent = `Continue: ${this.labs.find(({ name }) => name === last.name)?.title ?? last.name}${next ? `, part ${next.part + 1}` : ''}`;
-    const drafts = Documents.drafts().length;
+    const last = this.lastLab;
+    const next = last && this.page.guide.place(last.name);
+    if (last) at('next-lab').textContent = `Continue: ${last.title}${next ? `, part ${next.part + 1}` : ''}`;
+    const drafts = this.page.documents.drafts.all.length;
     at('reopen').hidden = drafts === 0;
     Object.assign(at('drafts'), { hidden: drafts < 2, textContent: `${drafts} unsaved runs` });
-    // A classroom replaces the core when a student returns to their own run, and the new one has no figure.
-    if (this.figure && document.body.dataset.class) await this.figure.ask({ do: 'open', text: this.figure.source.text });
     await (this.figure ? this.figure.draw() : this.startFigure());
     const early = Start.early;
     Start.early = null;

@@ -1,7 +1,7 @@
 // Shows a run that is not the user's own work, such as the teacher's. It plays in a simulator of its own, from which nothing is
 // stored. The user's simulator waits with all its runs until the visit ends.
 /// <reference path="./globals.d.ts" />
-/* global at */
+/* global at, Notice */
 /* exported Visit */
 'use strict';
 
@@ -9,10 +9,12 @@ class Visit {
   /** @param {PageApi} page */
   constructor(page) {
     this.page = page;
-    /** @type {{core: object, documents: object, stand: RunApi['stand'], layout: string, wasAtStart: boolean} | null} */
+    /** @type {{core: object, documents: ReturnType<Documents['setAside']>, stand: RunApi['stand'], layout: string, wasAtStart: boolean} | null} */
     this.own = null;
     /** Whose run it is, in a word. Empty unless a visit is going on. */
     this.host = '';
+    /** For the caller, who says what the run is and how to get back. */
+    this.notice = Notice.abovePage('visit-bar');
   }
 
   get isActive() {
@@ -32,7 +34,7 @@ class Visit {
     // The start page's figure would wait forever for an answer from the other simulator.
     await page.start.figure?.queue;
     if (!this.own) {
-      await documents.keep();
+      await documents.drafts.keep();
       await core.idle();
     }
     this.own ??= { core: core.setAside(), documents: documents.setAside(), stand: run.stand, layout, wasAtStart };
@@ -52,7 +54,7 @@ class Visit {
     documents.takeBack(own.documents);
     run.stand = own.stand;
     Object.assign(this, { own: null, host: '' });
-    run.tell('visited');
+    this.notice.say('');
   }
 
   /** Returns to where the user was. */

@@ -2,7 +2,7 @@
 import { made, tile } from "./tile.js";
 
 const byId = (id) => document.getElementById(id);
-let news = { students: [], door: "", own: "", titles: {} };
+let news = { students: [], freed: [], door: "", own: "", titles: {} };
 let shownResults = null;
 const progress = () => JSON.stringify(news.students.map(({ seat, name, lab, part, done, over }) => [seat, name, lab, part, done, over]));
 const titleOf = (lab) => news.titles[lab] ?? lab;
@@ -28,6 +28,7 @@ function show() {
   byId("lab").textContent = labWords(students) || byId("lab").textContent;
   byId("count").textContent = students.length
     ? countWords(students) : "Nobody is here yet. Send the link for students to your class.";
+  byId("freed").hidden = news.freed.length === 0;
   byId("finder").hidden = students.length < 2;
   const wanted = byId("find").value.trim().toLowerCase();
   const found = students.filter(({ name, seat }) => `${name} seat ${seat}`.toLowerCase().includes(wanted));
@@ -98,17 +99,31 @@ function showSeat(student) {
   const free = async () => {
     await post(`${student.seat}/free`);
     await look();
-    return `The seat of ${name} is free. The student's work is kept in the class folder.`;
+    return `The seat of ${name} is free. Their work stays in Results and in the exports.`;
   };
+  const confirmFree = made("button", "", "Free the seat");
+  confirmFree.addEventListener("click", () => askFor(`Free the seat of ${name}?`,
+    made("p", "", "Their link stops working, and somebody else can join. Their work stays in Results and in the exports, and you can give them a seat again."),
+    deed("Free the seat", free, "main")));
   askFor(
     name,
     made("p", "", "If the student has lost the link, send it again. It opens all of the student's work, so do not share it with others."),
     deed("Copy the student's link", () => linkOf("same"), "main"),
     deed("Make a new link and revoke the old one", () => linkOf("new")),
-    deed("Free the seat", free),
+    confirmFree,
     idField(student, name),
   );
 }
+
+byId("freed").addEventListener("click", () => {
+  const seatAgain = (seat) => async () => {
+    const { link } = await post(`${seat}/again`);
+    await look();
+    return copied(new URL(`../../${link}`, document.baseURI).href);
+  };
+  askFor("Students without a seat", made("p", "", "A student who gets a seat again has all their work. Send them the new link."),
+    ...news.freed.map(({ seat, name }) => deed(`Give ${name} a seat again`, seatAgain(seat))));
+});
 
 // Whoever came in without it has no line in a platform's gradebook.
 function idField(student, name) {

@@ -12,6 +12,7 @@
 #include "platform/sandbox/child_process.h"
 #include "platform/sandbox/interpreter_shims.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 #include "platform/user_directories.h"
 
 namespace orrery::cli {
@@ -41,9 +42,12 @@ Result<course::Download> classroom_download(const std::string& folder,
                                             const course::ExpectedWork& expected) {
   const auto submissions = std::make_shared<platform::TempDirectory>();
   const std::string chosen = platform::variable("ORRERY_PYTHON");
-  std::vector<std::string> command{chosen.empty() ? platform::in_path("python3") : chosen, "-B",
+  std::vector<std::string> command{chosen.empty() ? platform::in_path("python3") : chosen,
+                                   "-B",
                                    platform::share_folder() + "/gui/classroom/export_work.py",
-                                   folder, submissions->folder()};
+                                   platform::own_executable(),
+                                   folder,
+                                   submissions->folder()};
   if (command.front().empty()) {
     return fail(
         Errc::NotFound,

@@ -1,0 +1,262 @@
+#!/usr/bin/env node
+// Checks in real browsers that two tabs, a second computer, a broadcast and full storage cost a student nothing.
+//   use: two_places.mjs BROWSER SITE ORRERY [FOLDER FOR PICTURES]      BROWSER is Chromium or Firefox
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { after, afterEach, before, beforeEach, test } from 'node:test';
+import { Browser } from '../page/browser.mjs';
+import { serve } from '../page/server.mjs';
+import { storedOf } from '../page/stored_work.mjs';
+import { come, end, startClass, workAt } from './class_server.mjs';
+
+const [browser, site, program, pictures] = process.argv.slice(2);
+const kEditor = 'document.querySelector(".CodeMirror").CodeMirror';
+const kLabFiles = Object.fromEntries(['lab.md', 'scenario.crank'].map((name) => [name, readFileSync(new URL(`short_lab/${name}`, import.meta.url), 'utf8')]));
+let folder, server, lesson, page, second;
+
+const openBrowser = () => Browser.open(browser, 'about:blank', 'mouse', { isReady: false });
+const picture = async (name) => pictures && writeFileSync(join(pictures, `${name}.png`), await page.driver.shot());
+const shows = (selector, words, where = page) => where.until(`Boolean(document.querySelector(${JSON.stringify(selector)})?.textContent.includes(${JSON.stringify(words)}))`);
+const post = async (address, body = '') => (await fetch(address, { method: 'POST', body })).json();
+const pointsOf = async (name) => (await (await fetch(`${lesson.teacher}results?lab=keys`)).json()).find((row) => row[1] === name)[2];
+const arrives = (seat, words) => page.until(async () => (await workAt(seat, 'record')).join().includes(words));
+
+before(async () => { server = await serve(site); });
+after(() => server.close());
+
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'orrery-places-'));
+  cpSync(new URL('short_lab', import.meta.url), join(folder, 'labs/91-keys'), { recursive: true });
+  page = await openBrowser();
+});
+
+afterEach(async () => {
+  const faults = [...page.faults, ...second?.faults ?? []];
+  await Promise.all([page.close(), second?.close(), lesson && end(lesson, 'SIGTERM')]);
+  [lesson, second] = [];
+  rmSync(folder, { recursive: true, force: true });
+  assert.deepEqual(faults, []);
+});
+
+async function serveClass(...flags) {
+  lesson = await startClass(resolve(program), 'class', 0, { cwd: folder, flags: ['--site', resolve(site), ...flags] });
+}
+
+// Opens the address in a new tab. Returns the functions that go to the previous tab and to the new one.
+async function openTab(address) {
+  const toFirst = await page.driver.markTab();
+  await page.driver.openTab();
+  await page.go(address);
+  return [toFirst, await page.driver.markTab()];
+}
+
+function drop(name, text) {
+  return page.ask(`(() => { const event = new Event('drop');
+    event.dataTransfer = { files: [new File([${JSON.stringify(text)}], ${JSON.stringify(name)})] };
+    return document.dispatchEvent(event); })()`);
+}
+
+async function openOwnLab() {
+  await page.go(`${server.address}index.html`);
+  await drop('keys.crank', `# Lab: keys\n${kLabFiles['scenario.crank']}`);
+  await shows('#guide-body', 'The store is empty');
+}
+
+async function openClassLab(seat, where = page) {
+  await where.go(seat);
+  await where.click('#own-labs .lab', 'Three keys');
+}
+
+async function solve(part, where = page) {
+  await where.click('#guide-parts button', `Part ${part}`);
+  while (!await where.ask('Boolean(document.querySelector("#goal .conditions"))')) {
+    if (await where.ask('Boolean(document.querySelector(".choices input:enabled"))')) {
+      await where.click('.choices input');
+      await where.driver.insert('0');
+      await where.press('Enter');
+    } else await where.click('#continue');
+  }
+  await where.type(`put ${'abc'[part - 1]} 1`);
+  await shows('#goal', 'Task complete', where);
+}
+
+async function pointsShown() {
+  await page.click('#guide .links button', 'Your points');
+  await shows('#sheet-title', 'points');
+  const title = await page.text('#sheet-title');
+  await page.click('#sheet button', 'Close');
+  return title;
+}
+
+async function openEditor() {
+  await page.click('#program-offer button', 'Write your program');
+  await page.until('Boolean(document.querySelector("#sheet[open] .CodeMirror"))');
+}
+
+const edit = (text) => page.ask(`${kEditor}.replaceRange(${JSON.stringify(text)}, { line: 0, ch: 0 })`);
+const code = () => page.ask(`${kEditor}.getValue()`);
+// As a tab that the browser has frozen. Listeners that capture come first.
+const freeze = () => page.ask('void (document.body.dataset.frozen = "yes", addEventListener("storage", (event) => document.body.dataset.frozen && event.stopImmediatePropagation(), true))');
+
+test('a tab follows the program that another one edits, and versions written independently both stay', async () => {
+  const address = `${server.address}index.html#lab=it-answers`;
+  await page.go(address);
+  await openEditor();
+  const [toFirst, toSecond] = await openTab(address);
+  await openEditor();
+  await edit('# second\n');
+  await toFirst();
+  await shows('#code-versions', 'newer code');
+  await edit('# first\n');
+  assert.match(await code(), /^# first\n# second\n/);
+
+  await freeze();
+  await toSecond();
+  await page.until(async () => (await code()).startsWith('# first'));
+  await edit('# ours\n');
+  await toFirst();
+  await edit('# theirs\n');
+  await toSecond();
+  await shows('#code-versions', 'Each version is kept');
+  await picture('two-versions');
+  assert.match(await code(), /^# ours\n# first/);
+  await page.click('#code-versions button', 'Open the version');
+  assert.match(await code(), /^# theirs\n# first/);
+});
+
+test("a stale tab and an old file take nothing from a lab's record", async () => {
+  await openOwnLab();
+  await solve(1);
+  await page.until(`${storedOf('record')}.some(({ value }) => value.includes('put a'))`);
+  const [{ value: old }] = await page.ask(storedOf('record'));
+  await freeze();
+  const [toFirst] = await openTab(`${server.address}index.html#lab=keys`);
+  await solve(2);
+  await solve(3);
+  await toFirst();
+  await page.click('#back');
+  await page.click('#step');
+  await page.reload();
+  assert.equal(await pointsShown(), '14 of 14 points');
+  await drop('keys.json', old);
+  await page.settle();
+  assert.equal(await pointsShown(), '14 of 14 points');
+});
+
+test('looking at a run in one tab loses no line that another has added', async () => {
+  await page.go(`${server.address}index.html`);
+  await page.explore();
+  await page.type('put first 1');
+  await page.until(`${storedOf('draft')}.length === 1`);
+  const [toFirst, toSecond] = await openTab(`${server.address}index.html`);
+  await page.click('#reopen');
+  await toFirst();
+  await page.type('put second 2');
+  await page.until(`${storedOf('draft')}.some(({ value }) => value.text.includes('put second'))`);
+  await toSecond();
+  await shows('#draft-bar', 'newer work');
+  await picture('followed');
+  await page.click('#back');
+  await toFirst();
+  await page.reload();
+  const drafts = await page.ask(storedOf('draft'));
+  assert.deepEqual(drafts.map(({ value }) => value.text.includes('put second')), [true]);
+  assert.doesNotMatch(await page.text('#name'), /open/);
+});
+
+test('full storage is reported at once, with the work as a file', async () => {
+  await openOwnLab();
+  await page.ask(`(() => { for (let size = 1 << 22, n = 0; size >= 1; ) try { localStorage.setItem(n++, 'x'.repeat(size)); } catch { size >>= 1; } })()`);
+  await solve(1);
+  await shows('#work-bar', 'not saved');
+  await picture('full');
+  await page.click('#work-bar button', 'Download keys.json');
+  const file = join(page.folder, 'keys.json');
+  await page.until(() => existsSync(file) && readFileSync(file, 'utf8').includes('put a 1'));
+  await page.ask('localStorage.removeItem(0)');
+  await solve(2);
+  await page.until('document.querySelector("#work-bar").hidden');
+});
+
+test('what release 0.4.5 kept in the browser opens with all its work', async () => {
+  await page.go(`${server.address}index.html`);
+  await page.ask(`void localStorage.setItem('orrery', ${JSON.stringify(readFileSync(new URL('stored/browser-0.4.5.json', import.meta.url), 'utf8'))})`);
+  for (let visit = 0; visit < 2; ++visit) {
+    await page.go(`${server.address}index.html?${visit}`);
+    await page.click('#reopen');
+    await shows('#name', 'Example cluster');
+    assert.deepEqual((await page.ask(storedOf('draft'))).map(({ value }) => value.text.includes('put old draft')), [true]);
+  }
+  await page.go(`${server.address}index.html?lab#lab=first-watch`);
+  await shows('#goal', 'Task complete');
+  assert.equal(await pointsShown(), '2 of 13 points');
+  await page.go(`${server.address}index.html?program#lab=it-answers`);
+  await openEditor();
+  assert.match(await code(), /^# an old edit/);
+});
+
+for (const flag of ['--no-graded', '--graded']) {
+  test(`a second computer, a new link and a freed seat keep every point (${flag})`, async () => {
+    await serveClass(flag);
+    const { seat } = await come(lesson.door, 'Student');
+    await openClassLab(seat);
+    second = await openBrowser();
+    await second.go(seat);
+    if (await second.ask('document.querySelector("#run").hidden')) await second.click('#own-labs .lab', 'Three keys');
+    await solve(2, second);
+    await arrives(seat, 'put b');
+    await shows('#guide-body', 'The store is empty');
+    await page.until('/done/.test(document.querySelectorAll("#guide-parts button")[1].title)');
+    await solve(1);
+    await arrives(seat, 'put a');
+    assert.equal(await pointsOf('Student'), '6');
+
+    await post(`${lesson.teacher}1/free`);
+    await solve(3);
+    await shows('#work-bar', 'This link no longer works');
+    await picture('revoked');
+    assert.equal(await pointsOf('Student'), '6');
+    const again = new URL(`../../${(await post(`${lesson.teacher}1/again`)).link}`, lesson.teacher).href;
+    await page.go(again);
+    await arrives(again, 'put c');
+    assert.equal(await pointsOf('Student'), '14');
+  });
+
+  test(`a broadcast changes no record (${flag})`, async () => {
+    await serveClass(flag);
+    const { seat } = await come(lesson.door, 'Student');
+    await openClassLab(seat);
+    await solve(1);
+    second = await openBrowser();
+    await openClassLab(`${lesson.teacher}0/`, second);
+    await solve(3, second);
+    await page.until(() => readFileSync(join(folder, 'class/seats/00/run.jsonl'), 'utf8').includes('put c'));
+
+    await post(`${lesson.teacher}gather`);
+    await shows('#visit-bar', "your teacher's run");
+    await shows('#goal', 'Task complete');
+    await picture('broadcast');
+    await solve(2);
+    await page.click('#visit-bar button', 'Back to mine');
+    await page.until('/you are here/.test(document.querySelector("#guide-parts button")?.title)');
+    await page.type('put a mine');
+    await arrives(seat, 'put a mine');
+
+    assert.doesNotMatch((await workAt(seat, 'record')).join(), /put [bc]/);
+    assert.equal(await pointsOf('Student'), '2');
+  });
+}
+
+test("an earlier release's class opens with the run that it had kept as commands", async () => {
+  mkdirSync(join(folder, 'class/seats/01'), { recursive: true });
+  writeFileSync(join(folder, 'class/class.json'), JSON.stringify({ door: 'd', teacher: { seat: 0, key: 't' }, students: [{ seat: 1, key: 's', name: 'Student' }] }));
+  const lines = [{ chapter: 'old', site: 'old' }, { ask: 'runs', do: 'new' }, 'put old run'];
+  writeFileSync(join(folder, 'class/seats/01/run.jsonl'), lines.map((one) => `${JSON.stringify(one)}\n`).join(''));
+  await serveClass();
+  const seat = new URL('../seat/s/', lesson.door).href;
+  await page.go(seat);
+  await shows('#name', 'Your cluster');
+  await page.until(async () => (await workAt(seat, 'draft')).some(({ text }) => text?.includes('> put old run')));
+});

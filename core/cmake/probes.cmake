@@ -8,7 +8,8 @@ set(probed_paths
   "cluster/(raft|wal|backend|mvcc|watch|lease|auth|server)/"
   "base/containers/(interval_tree.h|range_search.cc)$"
   "sim/(clock|event_queue|inject_faults|member_join|replace_disk|send_packets|world|external_node/node)\\.cc$"
-  "sim/client/(client|connection|flow_control|keep_alive|lock_program|programs|retry|unary_call|v2_watch|watch_responses|watch_stream)\\.cc$")
+  "sim/client/(connections|streams)/.*\\.cc$"
+  "sim/client/(client|v2_watch|concurrency/lock_program|etcdctl/command|programs/programs)\\.cc$")
 # Ciphers and the encodings of pages and keys work byte by byte, and no step runs the checks of invariants.
 set(unprobed_paths "/(bcrypt|blowfish|blowfish_constants|page|page_search|buffer_key|index_key|revision)\\.[ch]+$" "/invariants[/.]")
 list(JOIN probed_paths "|" probed_paths)

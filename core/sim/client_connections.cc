@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "server/watches/stream_lanes.h"
-#include "sim/client/old_client.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -41,8 +40,10 @@ client::MemberReach reach_of(const World& world, const server::Member& member,
 
 }  // namespace
 
-bool World::has_legacy_clients() const {
-  return config_.settings.model() <= client::legacy::kLastModel || !config_.program.empty();
+client::ClientKind World::client_kind() const {
+  const bool is_simple =
+      !config_.program.empty() || server::clients_lack_connections(config_.settings.model());
+  return is_simple ? client::ClientKind::Simple : client::ClientKind::ClientV3;
 }
 
 server::Effects World::client_step(const ActionContext& effects, std::uint32_t client) const {
@@ -89,7 +90,7 @@ void World::announce_endpoints(ActionContext& effects) {
   for (const std::uint32_t no : listening) {
     server::Effects client_effects = client_step(effects, no);
     edit_client(no).endpoints_changed(client_effects, reachability(no));
-    run_errands(effects, client_effects, no);
+    do_client_work(effects, client_effects, no);
   }
 }
 

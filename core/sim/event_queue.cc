@@ -239,32 +239,32 @@ void World::unschedule_head(const ChannelId& id) {
   event_queue_.erase(EventQueueKey{head->due, message_subject(id)});
 }
 
-void World::run_errands(ActionContext& effects, server::Effects& member_effects,
-                        std::uint32_t client) {
+void World::do_client_work(ActionContext& effects, server::Effects& member_effects,
+                           std::uint32_t client) {
   flush(member_effects);
-  client::PendingClientWork errands = edit_client(client).take_errands();
-  for (client::ExternalClientResponse& response : errands.responses)
+  client::PendingClientWork pending_work = edit_client(client).take_pending_work();
+  for (client::ExternalClientResponse& response : pending_work.responses)
     external_responses_.push_back(std::move(response));
   const auto& calls = (*clients_.find(client))->calls();
-  for (const auto& [call, was] : errands.extended) {
+  for (const auto& [call, was] : pending_work.extended) {
     event_queue_.erase(EventQueueKey{was, deadline_subject(client, call)});
-    errands.opened.push_back(call);
+    pending_work.opened.push_back(call);
   }
-  for (const std::uint64_t call : errands.opened) {
+  for (const std::uint64_t call : pending_work.opened) {
     if (!calls.find(call)->has_deadline) continue;
     event_queue_.put(EventQueueKey{calls.find(call)->deadline, deadline_subject(client, call)},
                      true);
   }
-  for (const std::uint64_t call : errands.closed) {
+  for (const std::uint64_t call : pending_work.closed) {
     event_queue_.erase(EventQueueKey{calls.find(call)->deadline, deadline_subject(client, call)});
   }
-  for (const client::TimerMove& move : errands.timers) {
+  for (const client::TimerMove& move : pending_work.timers) {
     const Subject subject = wake_subject(client, move.id);
     if (move.was) event_queue_.erase(EventQueueKey{*move.was, subject});
     if (move.is) event_queue_.put(EventQueueKey{*move.is, subject}, true);
   }
   // A member that is already down stays down, because this program did not stop it.
-  for (const std::uint32_t no : errands.restarts) {
+  for (const std::uint32_t no : pending_work.restarts) {
     if (no < 1 || no > members_.size() || !member(no).up()) continue;
     (void)act(effects, Crash{.member = no, .survivors = {}});
     (void)act(effects, Restart{.member = no});

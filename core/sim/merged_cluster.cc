@@ -47,16 +47,16 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
   };
   visit(Overloaded{[&](client::BeginCall& one) {
                      turn(one.via);
-                     for (std::uint32_t& via : one.among) turn(via);
+                     for (std::uint32_t& via : one.endpoints) turn(via);
                    },
                    [&](client::BeginWatch& one) {
                      turn(one.via);
-                     one.among.clear();
+                     one.endpoints.clear();
                    },
                    [&](client::BeginPoll& one) { turn(one.via); },
                    [&](client::BeginProgram& one) {
                      turn(one.via);
-                     one.among.clear();
+                     one.endpoints.clear();
                    },
                    [&](client::ExternalClientCommand& one) {
                      if (auto* ask = get_if<client::ExternalClientRequest>(&one)) turn(ask->via);

@@ -120,8 +120,8 @@ Member& World::edit_member(std::uint32_t no) {
 
 client::Client& World::edit_client(std::uint32_t no) {
   if (!clients_.contains(no)) {
-    clients_.put(
-        no, CopyOnWrite<client::Client>(client::Client(no, member_count(), has_legacy_clients())));
+    clients_.put(no,
+                 CopyOnWrite<client::Client>(client::Client(no, member_count(), client_kind())));
   }
   return clients_.edit(no)->edit();
 }
@@ -181,7 +181,8 @@ Result<void> World::perform_guarded(const Action& action, std::vector<GuardRecor
   elsewhere_.outgoing.clear();
   const bool is_own = elsewhere_.joined.empty() || MergedCluster::is_of_links(action);
   // The clients hear of any change in what the members would answer them. Most steps can change only one member.
-  const bool is_followed = !clients_.empty() && elsewhere_.joined.empty() && !has_legacy_clients();
+  const bool is_followed = !clients_.empty() && elsewhere_.joined.empty() &&
+                           client_kind() == client::ClientKind::ClientV3;
   const std::uint32_t acting = sole_member_of(action);
   const auto endpoints = [&]() -> std::uint64_t {
     if (!is_followed) return 0;
@@ -242,7 +243,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
     }
     Effects member_effects = client_step(effects, id.to.no);
     edit_client(id.to.no).receive(member_effects, packet, reachability(id.to.no));
-    run_errands(effects, member_effects, id.to.no);
+    do_client_work(effects, member_effects, id.to.no);
     return {};
   }
   Effects member_effects = effects.step(*this, id.to.no);
@@ -368,7 +369,7 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
   }
   Effects member_effects = client_step(effects, action.client);
   edit_client(action.client).submit(member_effects, action.command, reachability(action.client));
-  run_errands(effects, member_effects, action.client);
+  do_client_work(effects, member_effects, action.client);
   return {};
 }
 
@@ -388,7 +389,7 @@ Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
   withdraw_request(action.client, action.call);
   Effects member_effects = client_step(effects, action.client);
   edit_client(action.client).time_out(member_effects, action.call, reachability(action.client));
-  run_errands(effects, member_effects, action.client);
+  do_client_work(effects, member_effects, action.client);
   return {};
 }
 
@@ -402,7 +403,7 @@ Result<void> World::act(ActionContext& effects, const ClientWake& action) {
   now_ = std::max(now_, *due);
   Effects member_effects = client_step(effects, action.client);
   edit_client(action.client).wake(member_effects, action.timer, reachability(action.client));
-  run_errands(effects, member_effects, action.client);
+  do_client_work(effects, member_effects, action.client);
   return {};
 }
 

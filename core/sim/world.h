@@ -220,7 +220,7 @@ class World {
   server::Member& edit_member(std::uint32_t no);
   server::Effects step_of(const ActionContext& effects, std::uint32_t member) const;
   client::Client& edit_client(std::uint32_t no);
-  bool has_legacy_clients() const;
+  client::ClientKind client_kind() const;
   Result<void> leave(std::uint32_t client);
   void flush(server::Effects& effects);
   void transmit(server::Effects& effects, const server::Packet& packet);
@@ -264,7 +264,8 @@ class World {
   // Takes back a timed-out request that etcdctl would never have sent, because it had no connection.
   void withdraw_request(std::uint32_t client, std::uint64_t call);
   // Carries out the effects of a client's step, messages first.
-  void run_errands(ActionContext& effects, server::Effects& member_effects, std::uint32_t client);
+  void do_client_work(ActionContext& effects, server::Effects& member_effects,
+                      std::uint32_t client);
 
   WorldConfig config_;
   Nanos now_;

@@ -108,7 +108,8 @@ std::string RandomRun::why_unsettled() const {
                  "c{} waits for `{}` ({}): call {} of program {} at n{}, attempt {}, logging in "
                  "{}, deadline in {} ns",
                  no, call.line, server::name_of(call.request), number, call.program, call.via,
-                 call.attempts, call.logging_in, call.deadline.value() - world_.now().value()) +
+                 call.attempts, call.auth.is_pending,
+                 call.deadline.value() - world_.now().value()) +
              standing();
     }
   }

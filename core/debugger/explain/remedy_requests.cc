@@ -100,7 +100,7 @@ client::BeginWatch* with_watch_option(client::ClientCommand& command, std::strin
 std::optional<std::pair<client::Login, std::string>> root_login(const sim::World& world) {
   const FoundCall login = last_call(world, [](const client::Call& call) {
     return call.login.name == "root" && call.program == 0 && call.watches_on == 0 &&
-           !call.login_failed;
+           !call.auth.has_failed;
   });
   const FoundCall creation = last_call(world, [](const client::Call& call) {
     const auto* user = get_if<rpc::AuthUserAddRequest>(get_if<rpc::AuthRequest>(&call.request));
@@ -266,7 +266,7 @@ RemedyCommands reclaim_space(const sim::World& world, const client::BeginCall& r
     if (!world.member(no).up()) continue;
     out.push_back(operator_command(world, request, text("defrag --endpoints=n{}", no),
                                    rpc::MaintenanceRequest(rpc::DefragmentRequest{})));
-    out.back().among = {no};
+    out.back().endpoints = {no};
     out.back().each = true;
   }
   rpc::AlarmRequest disarm;
@@ -331,7 +331,7 @@ RemedyCommands send_to_leader(const sim::World& world, const client::BeginCall& 
   take_option(out.line, "via");
   set_option(out.line, "endpoints", text("n{}", leader));
   out.via = leader;
-  out.among = {};
+  out.endpoints = {};
   return {out};
 }
 

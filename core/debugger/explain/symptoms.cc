@@ -49,7 +49,7 @@ void add_error_symptoms(Symptoms& out, const client::Call& call) {
   if (is_unanswered(call)) return add_wait_symptoms(out);
   for (const auto& [code, symptom] : kErrorSymptoms) {
     if (call.answer->error && call.answer->error->code == code) out.add(symptom);
-    if (std::ranges::count(call.token_rejections, code, &Error::code) > 0) out.add(symptom);
+    if (std::ranges::count(call.auth.rejections, code, &Error::code) > 0) out.add(symptom);
   }
 }
 

@@ -1,4 +1,4 @@
-// The paths by which a stored breakpoint can name a file of the server.
+// The paths by which a stored breakpoint can name a file of the server or the client.
 {"core/cluster/server/alarms.cc", "server/maintenance/alarms.cc"},
 {"core/cluster/server/alarms.h", "server/maintenance/alarms.h"},
 {"core/cluster/server/bootstrap.cc", "server/startup/bootstrap.cc"},
@@ -126,3 +126,12 @@
 {"core/cluster/server/stop_reason.h", "server/startup/stop_reason.h"},
 {"core/cluster/server/zombie_members.cc", "server/membership/zombie_members.cc"},
 {"core/cluster/server/zombie_members.h", "server/membership/zombie_members.h"},
+{"core/sim/client/connection.cc", "client/connections/connection.cc"},
+{"core/sim/client/retry.cc", "client/connections/retry.cc"},
+{"core/sim/client/unary_call.cc", "client/connections/unary_call.cc"},
+{"core/sim/client/watch_stream.cc", "client/streams/watch_stream.cc"},
+{"core/sim/client/watch_responses.cc", "client/streams/watch_responses.cc"},
+{"core/sim/client/flow_control.cc", "client/streams/flow_control.cc"},
+{"core/sim/client/keep_alive.cc", "client/streams/keep_alive.cc"},
+{"core/sim/client/lock_program.cc", "client/concurrency/lock_program.cc"},
+{"core/sim/client/programs.cc", "client/programs/programs.cc"},

@@ -1,7 +1,10 @@
 orrery_library(client
   SOURCES
-    auth_chaos_program.cc client.cc compound_calls.cc connection.cc context.cc decision.cc each_endpoint.cc
-    external_client_text.cc external_clients.cc flow_control.cc keep_alive.cc list_watch_program.cc lock_program.cc
-    lock_requests.cc observe_program.cc program_api.cc programs.cc retry.cc stm_program.cc unary_call.cc v2_watch.cc
-    watch_responses.cc watch_stream.cc legacy/old_calls.cc legacy/old_programs.cc legacy/old_watches.cc
+    client.cc context.cc decision.cc external_client_text.cc external_clients.cc v2_watch.cc
+    concurrency/lock_program.cc concurrency/lock_requests.cc concurrency/observe_program.cc concurrency/stm_program.cc
+    connections/connection.cc connections/retry.cc connections/unary_call.cc etcdctl/command.cc
+    etcdctl/compound_calls.cc etcdctl/each_endpoint.cc etcdctl/keep_alive_command.cc etcdctl/lock_command.cc
+    programs/auth_chaos_program.cc programs/list_watch_program.cc programs/program_api.cc programs/programs.cc
+    simple/simple_calls.cc simple/simple_programs.cc simple/simple_watches.cc streams/flow_control.cc
+    streams/keep_alive.cc streams/watch_responses.cc streams/watch_stream.cc
   USES base proto v2watch server)

@@ -15,11 +15,11 @@
 #include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
 #include "server/simulator/packet.h"
-#include "sim/client/call_plan.h"
+#include "sim/client/connections/login.h"
+#include "sim/client/connections/process.h"
 #include "sim/client/decision.h"
-#include "sim/client/login.h"
-#include "sim/client/print_style.h"
-#include "sim/client/process.h"
+#include "sim/client/etcdctl/call_plan.h"
+#include "sim/client/etcdctl/print_style.h"
 #include "v2watch/messages.h"
 
 namespace orrery::client {
@@ -36,52 +36,75 @@ struct CallPart {
   friend bool operator==(const CallPart&, const CallPart&) = default;
 };
 
+// A call's way to its auth token.
+struct CallAuth {
+  std::string token;              // from the last Authenticate
+  bool is_pending = false;        // an Authenticate request is under way
+  bool is_first = false;          // the process is making its client, which --dial-timeout limits
+  bool has_failed = false;        // the call's answer is the error from Authenticate
+  std::vector<Error> rejections;  // the errors after which the call logged in again
+
+  friend bool operator==(const CallAuth&, const CallAuth&) = default;
+};
+
 struct Call {
+  // -- What was asked, and by whom
   std::string line;
   rpc::Request request;
+  Login login = {};
+  std::uint64_t process = 0;
+  std::uint64_t program = 0;     // the program that made the call; 0 = the user
+  std::uint64_t watches_on = 0;  // the watch that the token is for; 0 = none
+  bool is_keep_alive = false;    // it belongs to its program's keep-alive stream
+
+  // -- Connections and retries
+  std::vector<std::uint32_t> endpoints;  // those that it may use; empty = all
   std::uint32_t via = 0;  // the member that it was last sent to, or else the one to try next
   bool fixed_via = false;
-  // The endpoints that the call may use. Empty means all that the client knows.
-  std::vector<std::uint32_t> among;
-  bool each = false;  // it goes to each endpoint in turn, and `parts` has the responses
-  std::vector<CallPart> parts;
-  Nanos asked;                 // when the pending request was sent
   std::uint32_t attempts = 1;  // the first, and one for each retry
-  // Auxiliary requests that etcdctl sends, one by one, before the call itself.
-  std::vector<rpc::Request> asides;
-  std::vector<rpc::AlarmMember> alarms;  // the alarms disarmed so far
-  Login login = {};
-  bool logging_in = false;       // an Authenticate request is pending
-  std::string token;             // the auth token from the last Authenticate
-  bool login_failed = false;     // `answer` is the error from Authenticate
-  std::uint64_t watches_on = 0;  // the watch that the token is for; 0 = none
-  std::uint64_t program = 0;     // the program that made the call; 0 = the user
+  SendState progress = SendState::Sent;
+  Nanos asked;  // when the pending request was sent
+  // The pending request was sent ahead of a handshake that is still incomplete, so no member has handled it.
+  bool is_connecting = false;
+  std::optional<Setback> setback;  // why its last attempt failed, until it makes the next
+  CallAuth auth;
+
+  // -- Its times and its result
   Nanos invoked;
   Nanos deadline;
+  bool has_deadline = true;  // if not, `deadline` is far in the future, and never passes
   std::optional<Nanos> returned;
   std::optional<server::CallAnswer> answer;  // set together with `returned`
   Sequence<Blob> chunks;                     // the snapshot chunks received so far
-  PrintStyle style;
-  CallPlan plan;  // what is left of it
-  // The pending request was sent ahead of a handshake that is still incomplete, so no member has handled it.
-  bool is_connecting = false;
-  std::vector<Error> token_rejections;  // the errors after which it logged in again
-  std::uint64_t process = 0;
-  SendState progress = SendState::Sent;
-  std::optional<Setback> setback;  // why its last attempt failed, until it makes the next
-  bool has_deadline = true;        // if not, `deadline` is far in the future, and never passes
-  bool is_first_login = false;     // etcdctl has yet to log in, for which it allows --dial-timeout
-  bool is_keep_alive = false;      // it belongs to its program's keep-alive stream
 
-  // Whether it is at one of the endpoints that it visits in turn, and cannot use another instead.
-  bool is_visiting() const {
-    const bool logs_in_once = logging_in && plan.logins == CallPlan::Logins::Once;
+  // -- etcdctl, whose commands can take several requests
+  PrintStyle style;
+  CallPlan plan;      // what is left of it
+  bool each = false;  // it goes to each endpoint in turn, and `parts` has the responses
+  std::vector<CallPart> parts;
+  std::vector<rpc::Request> auxiliary;   // the requests to send, one by one, before `request`
+  std::vector<rpc::AlarmMember> alarms;  // the alarms disarmed so far
+
+  // The request that the call is busy with, once it has logged in.
+  const rpc::Request& pending_request() const {
+    return auxiliary.empty() ? request : auxiliary.front();
+  }
+  // Whether it goes to each endpoint in turn and is at one of them now, so that no other will do.
+  bool is_at_own_endpoint() const {
+    const bool logs_in_once = auth.is_pending && plan.logins == CallPlan::Logins::Once;
     return each && plan.lists_members_at.empty() && !logs_in_once;
   }
 
-  ORRERY_FIELDS(line, request, via, fixed_via, among, each, parts, asked, attempts, asides, alarms,
-                login, logging_in, token, login_failed, watches_on, program, invoked, deadline,
-                returned, answer, chunks);
+  // Digests fix this order.
+  template <class F>
+  void fields(F&& f) const {
+    f("line", line), f("request", request), f("via", via), f("fixed_via", fixed_via);
+    f("endpoints", endpoints), f("each", each), f("parts", parts), f("asked", asked);
+    f("attempts", attempts), f("auxiliary", auxiliary), f("alarms", alarms), f("login", login);
+    f("logging_in", auth.is_pending), f("token", auth.token), f("login_failed", auth.has_failed);
+    f("watches_on", watches_on), f("program", program), f("invoked", invoked);
+    f("deadline", deadline), f("returned", returned), f("answer", answer), f("chunks", chunks);
+  }
   friend bool operator==(const Call&, const Call&) = default;
 };
 
@@ -120,12 +143,12 @@ struct Watch {
   bool app_paused = false;
   Sequence<rpc::WatchResponse> buffered;
   std::uint64_t buffered_events = 0;
-  std::uint64_t buffered_bytes = 0;  // as encoded on the wire
-  std::vector<std::uint32_t> among;  // as in Call
+  std::uint64_t buffered_bytes = 0;      // as encoded on the wire
+  std::vector<std::uint32_t> endpoints;  // as in Call
   std::uint64_t process = 0;
   SendState progress = SendState::Sent;
   std::optional<Setback> setback;  // why its last stream ended, until it opens the next
-  bool awaits_ping = false;        // only for old_client.h
+  bool awaits_ping = false;        // only for the simple client
 
   bool is_read() const { return !paused && !app_paused; }
 
@@ -140,7 +163,7 @@ struct Watch {
         f("frame", frame);
     // Visited only when set, so that the digests in older saved runs stay valid.
     if (app_paused) f("app_paused", app_paused), f("buffered", buffered);
-    if (!among.empty()) f("among", among);
+    if (!endpoints.empty()) f("endpoints", endpoints);
     if (awaits_ping) f("awaits_ping", awaits_ping);
   }
   friend bool operator==(const Watch&, const Watch&) = default;

@@ -5,15 +5,16 @@
 #include <vector>
 
 #include "base/overloaded.h"
-#include "sim/client/connection.h"
+#include "sim/client/connections/connection.h"
+#include "sim/client/connections/unary_call.h"
 #include "sim/client/context.h"
-#include "sim/client/keep_alive.h"
-#include "sim/client/old_client.h"
-#include "sim/client/program_api.h"
-#include "sim/client/unary_call.h"
+#include "sim/client/etcdctl/command.h"
+#include "sim/client/programs/program_api.h"
+#include "sim/client/simple/simple_client.h"
+#include "sim/client/streams/keep_alive.h"
+#include "sim/client/streams/watch_responses.h"
+#include "sim/client/streams/watch_stream.h"
 #include "sim/client/v2_watch.h"
-#include "sim/client/watch_responses.h"
-#include "sim/client/watch_stream.h"
 
 namespace orrery::client {
 namespace {
@@ -80,6 +81,78 @@ void look_at_endpoints(ClientContext& context, std::uint64_t number) {
   schedule_program(context, process.program);
 }
 
+void look_at_all_endpoints(ClientContext& context) {
+  for (const std::uint64_t number : running_processes(context.client))
+    look_at_endpoints(context, number);
+}
+
+// The network has one channel between a client and a member, so a reset reaches all of the client's processes.
+void on_connection_reset(ClientContext& context, std::uint32_t from,
+                         const server::ConnectionReset& /*reset*/) {
+  close_watch_connection(context, from);
+  for (const std::uint64_t number : running_processes(context.client)) {
+    connection_lost(context, number, note_reset(context, context.process(number), from));
+    look_at_endpoints(context, number);
+  }
+  poll_connection_lost(context, from);
+}
+
+void fire_timer(ClientContext& context, TimerId timer) {
+  switch (timer.kind) {
+    case TimerId::Kind::Call: return send_call(context, timer.no);
+    case TimerId::Kind::Watch: return open_watch(context, timer.no);
+    case TimerId::Kind::Program: return notify_program(context, timer.no, PendingInput{});
+    case TimerId::Kind::Ping: return ping_timed_out(context, timer.no);
+  }
+}
+
+bool has_processes(const ClientState& client) {
+  return !client.processes.empty();
+}
+
+// clientv3's loops run late after a pause, and need nothing else.
+void ignore_resumption(const ClientContext& /*context*/, Program& /*program*/) {}
+
+constexpr Library kClientV3{.on_call_answer = on_call_answer,
+                            .on_reset = on_connection_reset,
+                            .on_deadline = deadline_passed,
+                            .on_timer = fire_timer,
+                            .endpoints_changed = look_at_all_endpoints,
+                            .follows_endpoints = has_processes,
+                            .open_call = open_call,
+                            .send_call = send_call,
+                            .start_watch = start_watch,
+                            .stop_waiting = stop_waiting,
+                            .refused_by_learner = refused_by_learner,
+                            .start_process = start_program_process,
+                            .next_endpoint = next_endpoint,
+                            .ask = open_program_call,
+                            .keep_alive = keep_program_lease,
+                            .stop_keep_alive = release_program_lease,
+                            .on_input = on_input,
+                            .schedule_program = set_program_timer,
+                            .program_resumed = ignore_resumption};
+
+constexpr Library kSimpleClient{.on_call_answer = simple::on_call_answer,
+                                .on_reset = simple::on_reset,
+                                .on_deadline = simple::time_out,
+                                .on_timer = simple::wake,
+                                .endpoints_changed = simple::endpoints_changed,
+                                .follows_endpoints = simple::follows_endpoints,
+                                .open_call = simple::open_call,
+                                .send_call = simple::send_call,
+                                .start_watch = simple::open_watch,
+                                .stop_waiting = simple::stop_waiting,
+                                .refused_by_learner = simple::refused_by_learner,
+                                .start_process = simple::start_no_process,
+                                .next_endpoint = simple::next_endpoint,
+                                .ask = simple::ask,
+                                .keep_alive = simple::keep_alive,
+                                .stop_keep_alive = simple::stop_keep_alive,
+                                .on_input = simple::on_input,
+                                .schedule_program = simple::schedule_program,
+                                .program_resumed = simple::spare_session};
+
 // A process exits when nothing uses it any more.
 void end_step(ClientContext& context) {
   ClientState& client = context.client;
@@ -102,6 +175,10 @@ void end_step(ClientContext& context) {
 
 }  // namespace
 
+const Library& library_of(ClientKind kind) {
+  return kind == ClientKind::Simple ? kSimpleClient : kClientV3;
+}
+
 // ---- The steps
 
 void Client::submit(server::Effects& effects, const ClientCommand& command,
@@ -114,11 +191,11 @@ void Client::submit(server::Effects& effects, const ClientCommand& command,
 void Client::receive(server::Effects& effects, const server::Packet& packet,
                      const Reachability& network) {
   ExternalClients& external = state_.external_clients;
-  if (!external.empty() && external.receive(effects, packet, state_.errands.responses)) return;
+  if (!external.empty() && external.receive(effects, packet, state_.pending_work.responses)) return;
   ClientContext context{state_, effects, network};
   const std::uint32_t from = packet.from.no;
   if (const auto* answer = get_if<server::CallAnswer>(&packet.payload)) {
-    on(context, from, *answer);
+    context.library.on_call_answer(context, from, *answer);
   } else if (const auto* chunk = get_if<server::SnapshotChunk>(&packet.payload)) {
     Call* call = state_.calls.edit(chunk->call);
     if (call != nullptr) call->chunks.push_back(chunk->response.blob);
@@ -129,54 +206,35 @@ void Client::receive(server::Effects& effects, const server::Packet& packet,
   } else if (const auto* old = get_if<v2watch::V2WatchResponse>(&packet.payload)) {
     on(context, from, *old);
   } else if (const auto* reset = get_if<server::ConnectionReset>(&packet.payload)) {
-    on(context, from, *reset);
+    context.library.on_reset(context, from, *reset);
   }
   end_step(context);
 }
 
 void Client::time_out(server::Effects& effects, std::uint64_t call, const Reachability& network) {
   ClientContext context{state_, effects, network};
-  if (state_.is_legacy) return legacy::time_out(context, call);
-  deadline_passed(context, call);
+  context.library.on_deadline(context, call);
   end_step(context);
 }
 
 void Client::wake(server::Effects& effects, TimerId timer, const Reachability& network) {
   ClientContext context{state_, effects, network};
   context.set_timer(timer, std::nullopt);
-  if (state_.is_legacy) return legacy::wake(context, timer);
-  switch (timer.kind) {
-    case TimerId::Kind::Call: send_call(context, timer.no); break;
-    case TimerId::Kind::Watch: open_watch(context, timer.no); break;
-    case TimerId::Kind::Program: notify_program(context, timer.no, PendingInput{}); break;
-    case TimerId::Kind::Ping: ping_timed_out(context, timer.no); break;
-  }
+  context.library.on_timer(context, timer);
   end_step(context);
 }
 
 void Client::endpoints_changed(server::Effects& effects, const Reachability& network) {
   ClientContext context{state_, effects, network};
-  if (state_.is_legacy) return legacy::endpoints_changed(context);
-  for (const std::uint64_t number : running_processes(state_)) look_at_endpoints(context, number);
+  context.library.endpoints_changed(context);
   end_step(context);
 }
 
 bool Client::follows_endpoints() const {
-  return state_.is_legacy ? legacy::follows_endpoints(state_) : !state_.processes.empty();
+  return library_of(state_.kind).follows_endpoints(state_);
 }
 
-// ---- Events that concern several layers
-
-// The network has one channel between a client and a member, so a reset reaches all of the client's processes.
-void Client::on(ClientContext& context, std::uint32_t from, const server::ConnectionReset& reset) {
-  if (context.client.is_legacy) return legacy::on_reset(context, from, reset);
-  close_watch_connection(context, from);
-  for (const std::uint64_t number : running_processes(context.client)) {
-    connection_lost(context, number, note_reset(context, context.process(number), from));
-    look_at_endpoints(context, number);
-  }
-  poll_connection_lost(context, from);
-}
+// ---- Commands that concern several layers
 
 void Client::begin(ClientContext& context, const CancelWatch& command) {
   close_poll(context, command.name);

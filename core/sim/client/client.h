@@ -2,13 +2,17 @@
 //
 // Raft keeps the cluster going when a member fails, but a program gains nothing from that unless its client finds
 // another member. This folder models etcd's Go client, clientv3, with the gRPC library below it and etcdctl above it.
-// Each layer has one job, and hides one kind of failure from the layer above:
+// Each layer has a folder and one job, and hides one kind of failure from the layer above:
 //
-//   mutex, election    lock_program.cc   take turns, by keys that vanish with their session
-//   session            keep_alive.cc     renew a lease on one stream, and give it up after a TTL without an answer
-//   watch              watch_stream.cc   open a broken stream again, after the last revision that arrived
-//   unary call         unary_call.cc     log in, and repeat a failed request if retry.cc says that this is safe
-//   connections        connection.cc     dial every endpoint, back off, ping, and choose one that is ready
+//   etcdctl/       command.h         give each command its deadline, its requests and its words
+//   concurrency/   lock_program.cc   take turns in a mutex or an election, by keys that vanish with their session
+//   streams/       keep_alive.h      renew a lease on one stream, and give it up after a TTL without an answer
+//                  watch_stream.h    open a broken stream again, after the last revision that arrived
+//   connections/   unary_call.h      log in, and repeat a failed request if retry.h says that this is safe
+//                  connection.h      dial every endpoint, back off, ping, and choose one that is ready
+//
+// Beside them, programs/ runs the clients that last longer than a call, and simple/ is a smaller library for members
+// that speak no gRPC (library.h).
 //
 // A client sees little of what happens to a member. If the member crashes, its connections close, and the client moves
 // on at once. If it is paused or cut off, its connections only fall silent, and it takes a deadline or a ping to find
@@ -47,8 +51,8 @@ struct ClientContext;
 class Client {
  public:
   Client() = default;
-  Client(std::uint32_t no, std::uint32_t members, bool is_legacy = false)
-      : state_{.no = no, .members = members, .is_legacy = is_legacy} {}
+  Client(std::uint32_t no, std::uint32_t members, ClientKind kind = ClientKind::ClientV3)
+      : state_{.no = no, .members = members, .kind = kind} {}
 
   // -- Each of these is one step.
   void submit(server::Effects& effects, const ClientCommand& command,
@@ -91,7 +95,7 @@ class Client {
   void stand_at(std::uint32_t member);
   // The number the next call will get.
   std::uint64_t next_call() const { return state_.next_call; }
-  PendingClientWork take_errands() { return std::exchange(state_.errands, {}); }
+  PendingClientWork take_pending_work() { return std::exchange(state_.pending_work, {}); }
 
   template <class F>
   void fields(F&& f) const {
@@ -109,12 +113,10 @@ class Client {
   static void begin(ClientContext& context, const BeginPoll& command);
   static void begin(ClientContext& context, const BeginProgram& command);
   static void begin(ClientContext& context, const ExternalClientCommand& command);
-  static void on(ClientContext& context, std::uint32_t from, const server::CallAnswer& answer);
   static void on(ClientContext& context, std::uint32_t from, const server::WatchAnswer& answer);
   static void on(ClientContext& context, std::uint32_t from, const server::DataFrame& frame);
   static void on(ClientContext& context, std::uint32_t from,
                  const v2watch::V2WatchResponse& answer);
-  static void on(ClientContext& context, std::uint32_t from, const server::ConnectionReset& reset);
 
   ClientState state_;
 };

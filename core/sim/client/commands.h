@@ -12,11 +12,11 @@
 #include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
-#include "sim/client/call_plan.h"
+#include "sim/client/connections/login.h"
+#include "sim/client/etcdctl/call_plan.h"
+#include "sim/client/etcdctl/print_style.h"
 #include "sim/client/external_clients.h"
-#include "sim/client/login.h"
-#include "sim/client/print_style.h"
-#include "sim/client/program.h"
+#include "sim/client/programs/program.h"
 
 namespace orrery::client {
 
@@ -27,12 +27,12 @@ struct BeginCall {
   rpc::Request request;
   Login login = {};
   // The endpoints that the call may use. Empty means all members that the client started with.
-  std::vector<std::uint32_t> among = {};
-  bool each = false;  // sends the request to each of `among` separately
+  std::vector<std::uint32_t> endpoints = {};
+  bool each = false;  // sends the request to each of `endpoints` separately
   PrintStyle style = {};
   CallPlan plan = {};
 
-  ORRERY_FIELDS(line, via, request, login, among, each);
+  ORRERY_FIELDS(line, via, request, login, endpoints, each);
   friend bool operator==(const BeginCall&, const BeginCall&) = default;
 };
 
@@ -48,7 +48,7 @@ struct BeginWatch {
   std::string shares = {};  // the name of another watch of this client, whose stream to share
   PrintStyle style = {};
   bool needs_leader = false;  // like `style`, it follows from `line` and so is not in digests
-  std::vector<std::uint32_t> among = {};  // as in BeginCall; it follows from `line`
+  std::vector<std::uint32_t> endpoints = {};  // as in BeginCall; it follows from `line`
 
   ORRERY_FIELDS(line, via, name, request, login, window, frame, shares);
   friend bool operator==(const BeginWatch&, const BeginWatch&) = default;
@@ -106,7 +106,7 @@ struct BeginProgram {
   Login login = {};
   Work work;
   PrintStyle style = {};
-  std::vector<std::uint32_t> among = {};  // as in BeginCall; it follows from `line`
+  std::vector<std::uint32_t> endpoints = {};  // as in BeginCall; it follows from `line`
 
   ORRERY_FIELDS(line, via, name, login, work);
   friend bool operator==(const BeginProgram&, const BeginProgram&) = default;

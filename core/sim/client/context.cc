@@ -34,7 +34,7 @@ void ClientContext::set_timer(TimerId id, std::optional<Nanos> due) {
   if (was == due) return;
   if (due) client.timers.put(id, *due);
   if (!due) client.timers.erase(id);
-  client.errands.timers.push_back({.id = id, .was = was, .is = due});
+  client.pending_work.timers.push_back({.id = id, .was = was, .is = due});
 }
 
 void ClientContext::decide(ClientDecision decision) {

@@ -1,5 +1,5 @@
 // ClientContext is the first parameter of the client's functions. Read it as "this client, now": it leads to the
-// client's state, the clock and the network. It lasts for one step. This header is internal to the client.
+// client's state, its library, the clock and the network. It lasts for one step. This header is internal to the client.
 #pragma once
 
 #include <cstdint>
@@ -9,6 +9,7 @@
 
 #include "base/switches/changes.h"
 #include "server/simulator/effects.h"
+#include "sim/client/library.h"
 #include "sim/client/state.h"
 
 namespace orrery::client {
@@ -17,6 +18,7 @@ struct ClientContext {
   ClientState& client;
   server::Effects& effects;
   const Reachability& network;
+  const Library& library = library_of(client.kind);
   // The processes that this step has dealt with. At its end, they exit or schedule their pings.
   std::vector<std::uint64_t> touched = {};
 

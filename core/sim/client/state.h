@@ -15,10 +15,10 @@
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
 #include "sim/client/calls.h"
+#include "sim/client/connections/process.h"
 #include "sim/client/decision.h"
 #include "sim/client/external_clients.h"
-#include "sim/client/process.h"
-#include "sim/client/program.h"
+#include "sim/client/programs/program.h"
 
 namespace orrery::client {
 
@@ -61,11 +61,14 @@ struct PendingClientWork {
   friend bool operator==(const PendingClientWork&, const PendingClientWork&) = default;
 };
 
+// Which library the client's processes use (library.h).
+enum class ClientKind : std::uint8_t { ClientV3, Simple };
+
 // Calls, watches, polls, programs and processes are each numbered from 1.
 struct ClientState {
   std::uint32_t no = 0;
   std::uint32_t members = 0;  // it knows n1 .. n<members>
-  bool is_legacy = false;     // it behaves as old_client.h says
+  ClientKind kind = ClientKind::ClientV3;
 
   OrderedMap<std::uint64_t, Process> processes = {};  // those that are running
   std::uint64_t next_process = 1;
@@ -93,14 +96,14 @@ struct ClientState {
 
   ExternalClients external_clients = {};
   OrderedMap<TimerId, Nanos> timers = {};
-  PendingClientWork errands = {};
+  PendingClientWork pending_work = {};
 
   template <class F>
   void fields(F&& f) const {
     f("no", no), f("endpoints", members), f("calls", calls), f("open", open_calls);
     f("watches", watches), f("named", named_watches), f("on_streams", on_streams);
     f("polls", polls), f("programs", programs), f("timers", timers);
-    f("connections", watch_connections), f("errands", errands), f("next_call", next_call);
+    f("connections", watch_connections), f("pending_work", pending_work), f("next_call", next_call);
     f("next_stream", next_stream), f("asked", create_count), f("turns", turns);
     f("old_traffic", old_traffic), f("new_traffic", new_traffic);
     // The rest is visited only when it is in use, so that the digests in older saved runs stay valid.

@@ -81,7 +81,7 @@ Reason resuming_watch(const sim::World& world) {
       const client::Watch& watch = *client->watches().find(timer.no);
       if (watch.via > world.member_count() || !world.member(watch.via).up()) continue;
       const bool is_paused = world.is_paused(server::member_address(watch.via));
-      if (watch.awaits_ping || (is_paused && !watch.among.empty())) continue;
+      if (watch.awaits_ping || (is_paused && !watch.endpoints.empty())) continue;
       return text("c{} resumes a watch at n{}", no, watch.via);
     }
   }

@@ -14,7 +14,7 @@ using sim::testing::get;
 sim::Submit ask_each(std::vector<std::uint32_t> among) {
   sim::Submit all = get("health");
   auto& call = get<BeginCall>(all.command);
-  call.among = std::move(among);
+  call.endpoints = std::move(among);
   call.each = true;
   return all;
 }
@@ -53,7 +53,7 @@ TEST(Calls, EachEndpointTimesOutAtADeadlineOfItsOwn) {
   EXPECT_EQ(fixture.word(), "context deadline exceeded");
   ASSERT_EQ(fixture.call().parts.size(), 3U);
   for (std::size_t i = 0; i < 3; ++i) {
-    EXPECT_EQ(fixture.call().parts[i].via, fixture.call().among[i]);
+    EXPECT_EQ(fixture.call().parts[i].via, fixture.call().endpoints[i]);
     EXPECT_EQ(fixture.call().parts[i].answer.error->detail, "context deadline exceeded");
   }
 }

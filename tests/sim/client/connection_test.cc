@@ -15,14 +15,14 @@ constexpr TimerId kPingTimer{TimerId::Kind::Ping, 1};
 
 sim::Submit put_among(std::vector<std::uint32_t> endpoints) {
   sim::Submit one = sim::testing::put("a", "1");
-  get<BeginCall>(one.command).among = std::move(endpoints);
+  get<BeginCall>(one.command).endpoints = std::move(endpoints);
   return one;
 }
 
 ClientFixture watching_two_members() {
   ClientFixture fixture;
   sim::Submit one = sim::testing::watch("a", 0, "w1");
-  get<BeginWatch>(one.command).among = {1, 2};
+  get<BeginWatch>(one.command).endpoints = {1, 2};
   fixture.submit(one);
   rpc::WatchResponse created;
   created.created = true;

@@ -39,7 +39,7 @@ TEST(ExternalClients, TheirResponsesDoNotReachSimulatedCallsWithTheSameNumber) {
   EXPECT_EQ(fixture.word(), "waiting");
   EXPECT_EQ(fixture.client.find_watch("w1")->state, Watch::State::Opening);
   EXPECT_EQ(fixture.client.external_clients().streams().find(1)->responses, 1U);
-  EXPECT_EQ(fixture.client.take_errands().responses.size(), 3U);
+  EXPECT_EQ(fixture.client.take_pending_work().responses.size(), 3U);
 }
 
 TEST(ExternalClients, AWaitingCallFailsWhenItsMemberStops) {
@@ -50,7 +50,8 @@ TEST(ExternalClients, AWaitingCallFailsWhenItsMemberStops) {
 
   fixture.from_member(1, server::ConnectionReset{});
 
-  const std::vector<ExternalClientResponse> responses = fixture.client.take_errands().responses;
+  const std::vector<ExternalClientResponse> responses =
+      fixture.client.take_pending_work().responses;
   ASSERT_EQ(responses.size(), 2U);
   for (const ExternalClientResponse& one : responses) {
     EXPECT_NE(one.ticket, 3U) << "it waits for another member";

@@ -76,6 +76,11 @@ constexpr bool clients_are_too_careful(std::uint32_t model) {
   return model < 9;
 }
 
+// Whether the simple client (sim/client/simple) stands in for clientv3.
+constexpr bool clients_lack_connections(std::uint32_t model) {
+  return model < 10;
+}
+
 // Whether digests cover the text of errors, of panics and of what client programs print. Digests are cached and cannot
 // ask for the model, so a value with such text gets the flag `hashes_prose` when it enters a world of an old model.
 constexpr bool digests_cover_prose(std::uint32_t model) {

@@ -63,7 +63,7 @@ class AllowanceInquiry {
   void add_token() {
     const client::Call* call = find_call(inquiry_.world(), request_.client, request_.call);
     if (call == nullptr || !call->login.keeps_token || !memory().auth.enabled()) return;
-    if (!call->token_rejections.empty()) {
+    if (!call->auth.rejections.empty()) {
       reasons_.emplace_back(
           "Its first token was rejected, and the client logged in again by itself.");
     } else if (memory().auth.rules().jwt) {

@@ -290,9 +290,9 @@ std::string explain_surprise(Inquiry& inquiry, const FollowedRequest& followed,
 
 // The request as it would have ended without a retry, if a member rejected the token that its client had kept.
 std::optional<TracedRequest> before_retry(TracedRequest request, const client::Call* call) {
-  if (call == nullptr || !call->login.keeps_token || call->token_rejections.empty())
+  if (call == nullptr || !call->login.keeps_token || call->auth.rejections.empty())
     return std::nullopt;
-  const Error& error = call->token_rejections.front();
+  const Error& error = call->auth.rejections.front();
   for (std::size_t i = 0; i < request.attempts.size(); ++i) {
     const trace::Milestone* delivery =
         request.attempts[i].find(TraceStage::Delivered, request.last_step);

@@ -163,7 +163,7 @@ std::string WatchInquiry::explain_failed_login() {
     if (call.watches_on == topic_.watch) login = {topic_.client, number, &call};
   }
   const auto failed =
-      login && login.call->login_failed ? follow_failure(inquiry_, login) : std::nullopt;
+      login && login.call->auth.has_failed ? follow_failure(inquiry_, login) : std::nullopt;
   if (!failed) return {};
   return text("c{} gave up {}: its login failed. {}", topic_.client, name_,
               explain_failure(inquiry_, *failed, false));

@@ -90,9 +90,9 @@ void add_simulated_calls(std::vector<MadeCall>& out, const sim::World& world,
            .is_of_lock = is_lock_program(*client, call.program),
            .user = call.login.name});
       if (out.back().result != Cue::Request || !call.login.keeps_token ||
-          call.token_rejections.empty())
+          call.auth.rejections.empty())
         continue;
-      out.back().error = &call.token_rejections.front();
+      out.back().error = &call.auth.rejections.front();
       out.back().result = Cue::Failed;
       out.back().has_recovered = true;
     }

@@ -31,7 +31,7 @@ OutcomeCheck look_for(const TokenRejectedOutcome& outcome, const WhyTopic& topic
   const client::Call* call = find_call(world, request_in(topic)->client, request_in(topic)->call);
   if (call == nullptr) return unknown("the request is not sent");
   return same_if(
-      !call->answer || std::ranges::count(call->token_rejections, outcome.error, &Error::code) > 0,
+      !call->answer || std::ranges::count(call->auth.rejections, outcome.error, &Error::code) > 0,
       "the token is rejected", "the token is accepted");
 }
 

@@ -79,8 +79,9 @@ void RequestLog::observe_call(std::uint32_t client, std::uint64_t number, const 
   if (no == 0) return;
   if (was == nullptr || was->asked != is.asked) {
     std::string aside;
-    if (!is.asides.empty()) aside = server::name_of(is.asides.front());
-    if (is.logging_in && is.watches_on == 0) aside = "log in as " + narration::shown(is.login.name);
+    if (!is.auxiliary.empty()) aside = server::name_of(is.auxiliary.front());
+    if (is.auth.is_pending && is.watches_on == 0)
+      aside = "log in as " + narration::shown(is.login.name);
     begin_attempt(no, is.via, std::move(aside));
   }
   if (!has_ended) return;

@@ -156,7 +156,7 @@ bool is_bookkeeping(const probes::RecordedCall& call) {
   constexpr std::array<std::string_view, 4> kFileEnds{"switches.cc", "switches.h", "/failpoints.cc",
                                                       "/crash_points.cc"};
   constexpr auto kNames =
-      std::to_array<std::string_view>({"run_errands", "see_streams", "is_read_tx_locked", "note",
+      std::to_array<std::string_view>({"do_client_work", "see_streams", "is_read_tx_locked", "note",
                                        "say", "flush", "must", "take_touched"});
   return std::ranges::count(kNames, name) > 0 ||
          has_any_prefix(name, {"note_", "touch", "trace_"}) ||

@@ -231,16 +231,16 @@ Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
   call.login = login_of(typed.arguments);
   call.style = style_in(typed, world);
   if (typed.arguments.is_on("--cluster")) {
-    call.among = all_members(world);
+    call.endpoints = all_members(world);
     if (call.style.as_etcdctl)
-      call.plan.lists_members_at = endpoints.empty() ? call.among : endpoints;
+      call.plan.lists_members_at = endpoints.empty() ? call.endpoints : endpoints;
   } else if (call.each) {
-    call.among = endpoints.empty() ? Endpoints{1} : endpoints;
+    call.endpoints = endpoints.empty() ? Endpoints{1} : endpoints;
   } else {
     const bool needs_leader = asks_for_leader(call.request);
     call.via = needs_leader ? leader_among(world, endpoints) : only(endpoints);
     call.plan.finds_leader = needs_leader && call.style.as_etcdctl && !endpoints.empty();
-    if (endpoints.size() > 1 || call.plan.finds_leader) call.among = endpoints;
+    if (endpoints.size() > 1 || call.plan.finds_leader) call.endpoints = endpoints;
   }
   if (call.style.as_etcdctl) plan_as_etcdctl(call, world);
   if (const auto chosen = choose_timeout(call.plan, typed.arguments); !chosen)
@@ -264,8 +264,8 @@ Result<std::uint32_t> complete(Named& one, PlainCommand& typed, const sim::World
   one.via = only(whom->endpoints);
   if constexpr (requires { one.login; }) one.login = login_of(typed.arguments);
   if constexpr (requires { one.style; }) one.style = style_in(typed, world);
-  if constexpr (requires { one.among; }) {
-    if (whom->endpoints.size() > 1) one.among = whom->endpoints;
+  if constexpr (requires { one.endpoints; }) {
+    if (whom->endpoints.size() > 1) one.endpoints = whom->endpoints;
   }
   const std::string_view stem = name_stem_of(typed.row->name);
   if (one.name.empty()) one.name = free_name(world, stem);

@@ -8,7 +8,6 @@
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/command_table.h"
 #include "script/etcdctl/formats.h"
-#include "sim/client/old_client.h"
 
 namespace orrery::script {
 
@@ -55,7 +54,7 @@ std::optional<Printed> refusal_by_etcdctl(const PlainCommand& typed,
     return refused("proposal given but -l is set", kWrongUse);
   if (name != "snapshot") return std::nullopt;
   std::vector<std::string> endpoints;
-  for (const std::uint32_t no : get<client::BeginCall>(command).among)
+  for (const std::uint32_t no : get<client::BeginCall>(command).endpoints)
     endpoints.push_back(endpoint_text(no, world.config().places));
   if (endpoints.size() < 2) return std::nullopt;
   return refused(text("snapshot must be requested to one selected node, not multiple [{}]",
@@ -96,7 +95,7 @@ void plan_as_etcdctl(client::BeginCall& call, const sim::World& world) {
     plan.logins = Logins::Once;
   }
   if (holds_alternative<rpc::LeaseRequest>(call.request)) plan.timeout = client::kSilenceLimit;
-  const bool is_legacy = world.config().settings.model() <= client::legacy::kLastModel;
+  const bool is_legacy = server::clients_lack_connections(world.config().settings.model());
   if (holds_alternative<rpc::TxnRequest>(call.request) && !is_legacy)
     plan.timeout = client::kSilenceLimit;
   if (auto* list = get_if<rpc::MemberListRequest>(get_if<rpc::ClusterRequest>(&call.request)))

@@ -52,13 +52,13 @@ bool is_silent_login(const client::Client& client, const client::Call& call) {
   if (call.watches_on == 0) return false;
   const client::Watch& watch = *client.watches().find(call.watches_on);
   if (watch.program != 0) return client.programs().find(watch.program)->style.as_etcdctl;
-  return !call.login_failed && (watch.style.as_etcdctl || !watch.among.empty());
+  return !call.auth.has_failed && (watch.style.as_etcdctl || !watch.endpoints.empty());
 }
 
 // clientv3 hides a rejected token from its caller, and only logs it.
 void print_token_rejections(const client::Call& call, Outcome& out) {
   if (!call.login.keeps_token) return;
-  for (const Error& error : call.token_rejections) {
+  for (const Error& error : call.auth.rejections) {
     out.add(Piece::Kind::Error, text("warning: retrying with a new token ({})\n", error.detail));
   }
 }

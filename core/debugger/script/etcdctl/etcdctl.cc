@@ -112,9 +112,9 @@ bool confirms_cancel(const client::Watch& watch, const rpc::WatchResponse& respo
 std::optional<Printed> print_early_failure(const client::Call& call,
                                            std::span<const server::PeerPlace> places) {
   const std::optional<Error>& error = call.answer->error;
-  if (call.login_failed || (call.logging_in && !call.each)) {
+  if (call.auth.has_failed || (call.auth.is_pending && !call.each)) {
     // A later login is part of the call that needed it.
-    const int status = call.token_rejections.empty() ? kBadConnection : 1;
+    const int status = call.auth.rejections.empty() ? kBadConnection : 1;
     Printed printed = failure(error->detail, status);
     if (!call.each || !call.style.as_etcdctl) return printed;
     // The results so far are lost, except those that are printed as they come.

@@ -197,7 +197,7 @@ std::vector<std::string> typed_endpoints(const client::Call& call) {
 std::vector<std::string> endpoint_names(const client::Call& call,
                                         std::span<const server::PeerPlace> places) {
   const std::vector<std::string> typed = typed_endpoints(call);
-  std::vector<std::uint32_t> members = call.among;
+  std::vector<std::uint32_t> members = call.endpoints;
   members.resize(std::max(members.size(), call.parts.size()));
   std::ranges::transform(call.parts, members.begin(), &client::CallPart::via);
   std::vector<std::string> out;

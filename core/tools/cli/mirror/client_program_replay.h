@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "sim/client/calls.h"
-#include "sim/client/program.h"
+#include "sim/client/programs/program.h"
 #include "sim/world.h"
 
 namespace orrery::cli {

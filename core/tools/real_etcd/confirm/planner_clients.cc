@@ -42,12 +42,12 @@ void prefer_endpoint(std::vector<std::uint32_t>& endpoints, std::uint32_t member
 
 template <class Begin>
 real::ClientRoute Planner::route_of(const Begin& begin, std::uint32_t client_id) const {
-  const bool is_careful = begin.among.size() > 1 || std::is_same_v<Begin, client::BeginProgram>;
+  const bool is_careful = begin.endpoints.size() > 1 || std::is_same_v<Begin, client::BeginProgram>;
   real::ClientRoute route{.client = client_id,
-                          .endpoints = begin.among,
+                          .endpoints = begin.endpoints,
                           .habits = {.avoids_silent_members = is_careful,
                                      .pings = is_careful || begin.style.as_etcdctl}};
-  for (std::uint32_t no = 1; begin.among.empty() && no <= world().member_count(); ++no) {
+  for (std::uint32_t no = 1; begin.endpoints.empty() && no <= world().member_count(); ++no) {
     if (begin.via == 0 || begin.via == no) route.endpoints.push_back(no);
   }
   return route;
@@ -146,15 +146,15 @@ Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_
   last_label_ = label;
   const client::Client* known = sim::find_client(world(), client_id);
   pending_.push_back({plan_.steps.size(), client_id, known == nullptr ? 1 : known->next_call()});
-  emit(real::SendRequest{.label = label,
-                         .client = client_id,
-                         .command = begin,
-                         .members = begin.each ? begin.among : std::vector{std::max(begin.via, 1U)},
-                         .is_background = is_background,
-                         .timeout = begin.plan.has_chosen_timeout
-                                        ? begin.plan.timeout
-                                        : world().config().settings.calls.client_timeout,
-                         .route = route_of(begin, client_id)});
+  emit(real::SendRequest{
+      .label = label,
+      .client = client_id,
+      .command = begin,
+      .members = begin.each ? begin.endpoints : std::vector{std::max(begin.via, 1U)},
+      .is_background = is_background,
+      .timeout = begin.plan.has_chosen_timeout ? begin.plan.timeout
+                                               : world().config().settings.calls.client_timeout,
+      .route = route_of(begin, client_id)});
   return play();
 }
 
@@ -168,8 +168,8 @@ net::Lines Planner::lines_of(const client::Call& done) const {
   for (const client::CallPart& part : done.parts)
     std::ranges::move(lines_from(part.via, part.answer), std::back_inserter(lines));
   // A failed login ends the call. The real run logs in at each endpoint that is left.
-  for (std::size_t i = done.parts.size(); i < done.among.size(); ++i)
-    std::ranges::move(lines_from(done.among[i], done.answer), std::back_inserter(lines));
+  for (std::size_t i = done.parts.size(); i < done.endpoints.size(); ++i)
+    std::ranges::move(lines_from(done.endpoints[i], done.answer), std::back_inserter(lines));
   return lines;
 }
 
@@ -180,7 +180,7 @@ void Planner::collect_answers() {
     if (done == nullptr || !done->answer) return false;
     auto& step = get<real::SendRequest>(plan_.steps[pending.step].what);
     plan_.model[step.label] = lines_of(*done);
-    for (const Error& error : done->token_rejections) {
+    for (const Error& error : done->auth.rejections) {
       if (done->login.keeps_token)
         plan_.model[step.label].push_back(token_rejection_line(error.detail));
     }

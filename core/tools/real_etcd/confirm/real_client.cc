@@ -1,7 +1,7 @@
 #include "real_etcd/confirm/real_client.h"
 
 #include "real_etcd/confirm/processes.h"
-#include "sim/client/retry.h"
+#include "sim/client/connections/retry.h"
 
 namespace orrery::cli {
 namespace {

@@ -8,8 +8,8 @@
 #include "real_etcd/confirm/peer_proxy.h"
 #include "real_etcd/confirm/processes.h"
 #include "serve/transport/sockets.h"
-#include "sim/client/call_plan.h"
-#include "sim/client/connection.h"
+#include "sim/client/connections/connection.h"
+#include "sim/client/etcdctl/call_plan.h"
 
 namespace orrery::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include "base/text.h"
 #include "proto/codec.h"
 #include "real_etcd/confirm/processes.h"
-#include "sim/client/keep_alive.h"
-#include "sim/client/lock_requests.h"
+#include "sim/client/concurrency/lock_requests.h"
+#include "sim/client/streams/keep_alive.h"
 
 namespace orrery::cli {
 

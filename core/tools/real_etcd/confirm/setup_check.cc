@@ -7,7 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "real_etcd/mirror/nested_message.h"
-#include "sim/client/retry.h"
+#include "sim/client/connections/retry.h"
 
 namespace orrery::cli {
 namespace {

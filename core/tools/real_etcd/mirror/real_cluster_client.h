@@ -20,7 +20,7 @@
 #include "serve/client/grpc_client_stream.h"
 #include "serve/client/response_normalization.h"
 #include "server/simulator/packet.h"
-#include "sim/client/login.h"
+#include "sim/client/connections/login.h"
 
 namespace orrery::cli {
 

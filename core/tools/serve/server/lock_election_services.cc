@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "sim/client/lock_requests.h"
+#include "sim/client/concurrency/lock_requests.h"
 
 namespace orrery::net {
 

@@ -310,8 +310,8 @@ bool gives_up_endpoint(const Statement& c) {
   const client::Call& was =
       *(*c.step.before.clients().find(late->client))->calls().find(late->call);
   const client::Call& is = *(*c.step.after.clients().find(late->client))->calls().find(late->call);
-  return was.via == c.no("m") && !is.returned && is.parts.size() < is.among.size() &&
-         is.via == is.among[is.parts.size()] && is.parts.back().via == was.via &&
+  return was.via == c.no("m") && !is.returned && is.parts.size() < is.endpoints.size() &&
+         is.via == is.endpoints[is.parts.size()] && is.parts.back().via == was.via &&
          is.parts.back().answer.error.has_value();
 }
 

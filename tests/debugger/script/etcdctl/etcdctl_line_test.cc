@@ -50,15 +50,15 @@ TEST(EtcdctlLine, EndpointsAreMembersOrTheirAddresses) {
   EXPECT_EQ(call_of("get a --endpoints=127.0.0.1:2379").via, 1U);
   EXPECT_EQ(call_of("get a --endpoints=http://127.0.0.1:22379").via, 2U);
   EXPECT_EQ(call_of("get a --endpoints=n3").via, 3U);
-  EXPECT_EQ(call_of("get a --endpoints=n3,127.0.0.1:2379").among,
+  EXPECT_EQ(call_of("get a --endpoints=n3,127.0.0.1:2379").endpoints,
             (std::vector<std::uint32_t>{3, 1}));
   EXPECT_EQ(call_of("get a --endpoints=n3,n1").via, 0U);
 }
 
 TEST(EtcdctlLine, EndpointAndDefragQueryEachEndpointSeparately) {
   EXPECT_TRUE(call_of("endpoint health").each);
-  EXPECT_EQ(call_of("endpoint status --cluster").among.size(), 3U);
-  EXPECT_EQ(call_of("defrag").among, std::vector<std::uint32_t>{1});
+  EXPECT_EQ(call_of("endpoint status --cluster").endpoints.size(), 3U);
+  EXPECT_EQ(call_of("defrag").endpoints, std::vector<std::uint32_t>{1});
   EXPECT_FALSE(call_of("get a --endpoints=n1,n2").each);
 }
 

@@ -120,7 +120,7 @@ bool gives_up_endpoint(const StepScene& s, SentenceValues& v) {
   if (late == nullptr || s.client_was == nullptr || s.client_is == nullptr) return false;
   if (!s.client_is->open_calls().contains(late->call)) return false;
   const Call* call = s.client_was->calls().find(late->call);
-  if (call == nullptr || !call->is_visiting()) return false;
+  if (call == nullptr || !call->is_at_own_endpoint()) return false;
   v.set("m", text("n{}", call->via));
   return true;
 }

@@ -131,8 +131,12 @@ Result<client::ClientCommand> begin_alarm(const Arguments& arguments) {
 
 // Sends the request to each endpoint separately.
 client::ClientCommand asks_each(rpc::Request request) {
-  return client::BeginCall{
-      .line = {}, .via = 0, .request = std::move(request), .login = {}, .among = {}, .each = true};
+  return client::BeginCall{.line = {},
+                           .via = 0,
+                           .request = std::move(request),
+                           .login = {},
+                           .endpoints = {},
+                           .each = true};
 }
 
 Result<client::ClientCommand> begin_endpoint(const Arguments& arguments) {

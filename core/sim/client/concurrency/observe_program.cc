@@ -1,0 +1,86 @@
+// Implements the client that observes an election.
+// from: etcd clientv3/concurrency/election.go (observe); etcdctl/ctlv3/command/elect_command.go
+#include "sim/client/concurrency/lock_requests.h"
+#include "sim/client/programs/program_api.h"
+
+namespace orrery::client {
+namespace {
+
+using ObservePhase = Observe::Phase;
+
+void find_leader(ProgramApi& api, Observe& work) {
+  work.phase = ObservePhase::Find;
+  api.ask(oldest_below(work.name));
+}
+
+void show(ProgramApi& api, const rpc::ResponseHeader& header, const mvccpb::KeyValue& pair) {
+  rpc::RangeResponse response;
+  response.header = header;
+  response.kvs = {pair};
+  api.say(std::string(pair.key.view()), std::move(response));
+  api.say(std::string(pair.value.view()));
+}
+
+void follow(ProgramApi& api, Observe& work, const Blob& key, std::int64_t from) {
+  if (work.watch != 0) api.unwatch(work.watch);
+  work.phase = ObservePhase::FollowLeader;
+  work.key = key;
+  rpc::WatchCreateRequest request;
+  request.key = key;
+  request.start_revision = from;
+  work.watch = api.watch(std::move(request));
+}
+
+void await_leader(ProgramApi& api, Observe& work, std::int64_t from) {
+  work.phase = ObservePhase::AwaitLeader;
+  rpc::WatchCreateRequest request;
+  request.key = below(work.name);
+  request.range_end = end_below(work.name);
+  request.start_revision = from;
+  request.filters = {rpc::WatchFilter::NoDelete};
+  work.watch = api.watch(std::move(request));
+}
+
+}  // namespace
+
+void start(ProgramApi& api, Observe& work) {
+  if (!api.program().style.as_etcdctl) return find_leader(api, work);
+  // etcdctl opens a session even to listen, so it needs a quorum to start.
+  api.ask(rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = LockHold().ttl, .id = {}}));
+}
+
+void answered(ProgramApi& api, Observe& work, const PendingInput& notice) {
+  if (notice.call != api.program().asked || work.phase != ObservePhase::Find) return;
+  if (notice.answer.error) return api.fail_with(notice.answer.error->detail);
+  if (holds_alternative<rpc::LeaseResponse>(notice.answer.response)) return find_leader(api, work);
+  const auto& found = get<rpc::RangeResponse>(notice.answer.response);
+  if (found.kvs.empty()) return await_leader(api, work, found.header.revision);
+  show(api, found.header, found.kvs.front());
+  follow(api, work, found.kvs.front().key, found.header.revision + 1);
+}
+
+void on_notification(ProgramApi& api, Observe& work, const PendingInput& notice) {
+  if (notice.watch != work.watch) return;
+  if (notice.response.canceled) return find_leader(api, work);
+  for (const mvccpb::Event& event : notice.response.events) {
+    const bool is_put = event.type == mvccpb::EventType::Put;
+    if (work.phase == ObservePhase::AwaitLeader && is_put) {
+      show(api, notice.response.header, event.kv);
+      return follow(api, work, event.kv.key, event.kv.mod_revision + 1);
+    }
+    if (work.phase != ObservePhase::FollowLeader) continue;
+    if (is_put) {
+      show(api, notice.response.header, event.kv);
+      continue;
+    }
+    api.unwatch(work.watch);
+    return find_leader(api, work);
+  }
+}
+
+void stop(ProgramApi& api, Observe& work) {
+  if (work.watch != 0) api.unwatch(work.watch);
+  api.end(0);
+}
+
+}  // namespace orrery::client

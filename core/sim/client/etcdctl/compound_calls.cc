@@ -1,0 +1,119 @@
+#include "sim/client/etcdctl/compound_calls.h"
+
+#include <utility>
+
+#include "sim/client/connections/unary_call.h"
+#include "sim/client/etcdctl/command.h"
+
+namespace orrery::client {
+namespace {
+
+using server::CallAnswer;
+
+bool enables_auth(const rpc::Request& request) {
+  return get_if<rpc::AuthEnableRequest>(get_if<rpc::AuthRequest>(&request)) != nullptr;
+}
+
+// If `auth enable` fails for lack of the root role, creates the role, grants it to the user root and tries again.
+bool goes_on_enabling(Call& call, const CallAnswer& answer) {
+  if (!call.auxiliary.empty()) {
+    const bool stands = answer.error && answer.error->code == Errc::RoleAlreadyExist;
+    if (answer.error && !stands) return false;
+    call.auxiliary.erase(call.auxiliary.begin());
+    return true;
+  }
+  if (!answer.error || answer.error->code != Errc::RootRoleNotExist) return false;
+  call.auxiliary = {rpc::AuthRequest(rpc::AuthRoleAddRequest{"root"}),
+                    rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{"root", "root"})};
+  return true;
+}
+
+// Whether this is `alarm disarm`, for which the client lists the alarms and then deactivates each one.
+bool disarms_all(const rpc::Request& request) {
+  const auto* alarm = get_if<rpc::AlarmRequest>(get_if<rpc::MaintenanceRequest>(&request));
+  return alarm != nullptr && alarm->action == rpc::AlarmAction::Deactivate &&
+         alarm->member_id == NodeId(0) && alarm->alarm == rpc::AlarmType::None;
+}
+
+const std::vector<rpc::AlarmMember>& alarms_in(const rpc::Response& response) {
+  return get<rpc::AlarmResponse>(get<rpc::MaintenanceResponse>(response)).alarms;
+}
+
+bool goes_on_disarming(Call& call, const CallAnswer& answer) {
+  if (answer.error) return false;
+  const auto& request =
+      get<rpc::AlarmRequest>(get<rpc::MaintenanceRequest>(call.auxiliary.front()));
+  const bool listed = request.action == rpc::AlarmAction::Get;
+  call.auxiliary.erase(call.auxiliary.begin());
+  for (const rpc::AlarmMember& alarm : alarms_in(answer.response)) {
+    if (!listed) {
+      call.alarms.push_back(alarm);
+      continue;
+    }
+    call.auxiliary.emplace_back(rpc::MaintenanceRequest(
+        rpc::AlarmRequest{rpc::AlarmAction::Deactivate, alarm.member_id, alarm.alarm}));
+  }
+  return !call.auxiliary.empty();
+}
+
+// Whether this is `user get --detail`, for which the client also gets each of the user's roles.
+bool asks_for_roles(const Call& call) {
+  return get_if<rpc::AuthUserGetRequest>(get_if<rpc::AuthRequest>(&call.request)) != nullptr &&
+         call.line.find(" --detail") != std::string::npos;
+}
+
+bool goes_on_getting_roles(Call& call, const CallAnswer& answer) {
+  if (answer.error) return false;
+  call.parts.push_back({.via = call.via, .took = {}, .answer = answer});
+  if (!call.auxiliary.empty()) {
+    call.auxiliary.erase(call.auxiliary.begin());
+    return !call.auxiliary.empty();
+  }
+  const auto& user = get<rpc::AuthUserGetResponse>(get<rpc::AuthResponse>(answer.response));
+  for (const std::string& role : user.roles) {
+    call.auxiliary.emplace_back(rpc::AuthRequest(rpc::AuthRoleGetRequest{role}));
+  }
+  return !call.auxiliary.empty();
+}
+
+// Returns true if the call needs another request before it completes: an auxiliary request, or the call itself again.
+bool goes_on(Call& call, const CallAnswer& answer) {
+  if (enables_auth(call.request)) return goes_on_enabling(call, answer);
+  if (asks_for_roles(call)) return goes_on_getting_roles(call, answer);
+  return disarms_all(call.request) && goes_on_disarming(call, answer);
+}
+
+// Reassembles a streamed snapshot. Its last chunk is the checksum of the others.
+void join_chunks(Call& call, CallAnswer& last) {
+  if (call.chunks.empty() || last.error) return;
+  auto& snapshot = get<rpc::SnapshotResponse>(get<rpc::MaintenanceResponse>(last.response));
+  Bytes whole;
+  for (const Blob& chunk : call.chunks) whole += chunk.view();
+  whole += snapshot.blob.view();
+  snapshot.blob = Blob(whole);
+}
+
+}  // namespace
+
+void plan_first_request(Call& call) {
+  begin_search(call);
+  if (disarms_all(call.request)) call.auxiliary = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
+  const bool logs_in_later =
+      call.plan.logs_in_on_demand() && call.plan.logins != CallPlan::Logins::Once;
+  call.auth.is_pending = !call.login.name.empty() && call.auth.token.empty() && !logs_in_later;
+}
+
+void take_response(ClientContext& context, std::uint64_t number, const CallAnswer& answer) {
+  if (searches_on(context, number, answer)) return;
+  Call& call = context.call(number);
+  if (goes_on(call, answer)) return context.library.send_call(context, number);
+  CallAnswer last = answer;
+  join_chunks(call, last);
+  if (!last.error && asks_for_roles(call)) last = call.parts.front().answer;
+  if (!call.alarms.empty())
+    last.response = rpc::MaintenanceResponse(rpc::AlarmResponse{{}, call.alarms});
+  if (call.each) return record_endpoint_result(context, number, std::move(last));
+  finish(context, number, std::move(last));
+}
+
+}  // namespace orrery::client

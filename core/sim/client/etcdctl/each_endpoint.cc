@@ -1,0 +1,131 @@
+// Implements the calls that go to several endpoints in turn: `endpoint` and `defrag`, which report on each, and
+// `move-leader`, which looks for the leader.
+//   differs: etcdctl checks the health of all endpoints at once and prints the results as they come. Orrery's checks
+//            them in turn, so it takes five seconds for each one that does not answer, and prints those last.
+//   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, move_leader_command.go)
+#include <algorithm>
+#include <utility>
+
+#include "sim/client/connections/unary_call.h"
+#include "sim/client/etcdctl/command.h"
+#include "sim/client/etcdctl/compound_calls.h"
+
+namespace orrery::client {
+namespace {
+
+// The members that have published a client URL, in the order of the list.
+std::vector<std::uint32_t> listed_endpoints(const CallPlan& plan, const rpc::Response& response) {
+  std::vector<std::uint32_t> out;
+  const auto& list = get<rpc::MemberListResponse>(get<rpc::ClusterResponse>(response));
+  for (const rpc::Member& member : list.members) {
+    if (member.client_urls.empty()) continue;
+    const auto known = std::ranges::find(plan.client_urls, member.client_urls.front());
+    if (known == plan.client_urls.end()) continue;
+    out.push_back(static_cast<std::uint32_t>(known - plan.client_urls.begin()) + 1);
+  }
+  return out;
+}
+
+bool says_it_leads(const rpc::Response& response) {
+  const auto& status = get<rpc::StatusResponse>(get<rpc::MaintenanceResponse>(response));
+  return status.leader == NodeId(status.header.member_id);
+}
+
+// An endpoint that has answered is unhealthy after all if it has alarms, or cannot list them. Returns its first answer.
+server::CallAnswer add_alarms(CallPart& part, server::CallAnswer alarms) {
+  const bool is_clear =
+      !alarms.error &&
+      get<rpc::AlarmResponse>(get<rpc::MaintenanceResponse>(alarms.response)).alarms.empty();
+  if (is_clear) return part.answer;
+  part.stage = CallPart::Stage::Alarms;
+  return std::exchange(part.answer, std::move(alarms));
+}
+
+// Points the call at the next endpoint on its list. etcdctl makes a new client for each.
+void turn_to_next_endpoint(ClientContext& context, Call& call) {
+  if (call.process != 0) context.process(call.process).connections.clear();
+  call.setback.reset();
+  call.asked = context.now();
+  call.via = call.endpoints[call.parts.size()];
+  call.auxiliary.clear();
+  if (call.plan.logins == CallPlan::Logins::Once || call.login.keeps_token) {
+    call.auth.is_pending = !call.login.name.empty() && call.auth.token.empty();
+    return;
+  }
+  call.auth.is_pending = !call.login.name.empty();
+  call.auth.token.clear();
+}
+
+}  // namespace
+
+void return_to_own_endpoint(Call& call) {
+  if (call.is_at_own_endpoint() && call.auxiliary.empty())
+    call.via = call.endpoints[call.parts.size()];
+}
+
+void begin_search(Call& call) {
+  if (call.plan.finds_leader) {
+    call.auxiliary = {rpc::MaintenanceRequest(rpc::StatusRequest{})};
+    call.via = call.endpoints.front();
+    call.fixed_via = true;
+  }
+  if (call.plan.lists_members_at.empty()) return;
+  const bool linearizable = call.style.version >= EtcdctlVersion::V3_5;
+  call.auxiliary = {rpc::ClusterRequest(rpc::MemberListRequest{.linearizable = linearizable})};
+  call.endpoints = call.plan.lists_members_at;
+  call.via = call.endpoints.front();
+}
+
+bool searches_on(ClientContext& context, std::uint64_t number, const server::CallAnswer& answer) {
+  Call& call = context.call(number);
+  if (!call.plan.finds_leader && call.plan.lists_members_at.empty()) return false;
+  if (answer.error) {
+    finish(context, number, answer);
+    return true;
+  }
+  if (!call.plan.finds_leader) {
+    std::vector<std::uint32_t> members = listed_endpoints(call.plan, answer.response);
+    if (!members.empty()) call.endpoints = std::move(members);
+    call.plan.lists_members_at.clear();
+    turn_to_next_endpoint(context, call);
+    restart_deadline(context, number);
+  } else if (says_it_leads(answer.response)) {
+    call.plan.finds_leader = false;
+    call.auxiliary.clear();
+  } else if (call.attempts < call.endpoints.size()) {
+    call.via = call.endpoints[call.attempts++];
+  } else {
+    finish(context, number,
+           {.call = number, .error = fail(Errc::NotLeader).value(), .response = {}});
+    return true;
+  }
+  context.library.send_call(context, number);
+  return true;
+}
+
+void record_endpoint_result(ClientContext& context, std::uint64_t number,
+                            server::CallAnswer answer) {
+  Call& call = context.call(number);
+  if (!call.auxiliary.empty()) {
+    answer = add_alarms(call.parts.back(), std::move(answer));
+  } else {
+    call.parts.push_back(
+        {.via = call.via,
+         .took = context.now() - call.asked.value(),
+         .answer = answer,
+         .stage = call.auth.is_pending ? CallPart::Stage::Login : CallPart::Stage::Request});
+    const bool has_answered = !answer.error || answer.error->code == Errc::PermissionDenied;
+    if (call.plan.checks_alarms && has_answered && !call.auth.is_pending) {
+      call.auxiliary = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
+      return context.library.send_call(context, number);
+    }
+  }
+  if (call.parts.size() >= call.endpoints.size()) return finish(context, number, std::move(answer));
+  turn_to_next_endpoint(context, call);
+  // A redial that is still due was meant for the last endpoint.
+  if (call.plan.has_chosen_timeout) context.set_timer({TimerId::Kind::Call, number}, std::nullopt);
+  if (call.style.as_etcdctl || context.now() >= call.deadline) restart_deadline(context, number);
+  context.library.send_call(context, number);
+}
+
+}  // namespace orrery::client

@@ -1,0 +1,68 @@
+// The keep-alive stream: how a client keeps a lease, and when it gives the lease up.
+//
+// All renewals of a client go over one stream, and so to one member. The client leaves that member only if the stream
+// ends. It does not leave a member that has merely stopped answering, however many other endpoints it has. clientv3
+// runs three loops:
+//
+//   the receiving loop              the sending loop                 the deadline loop
+//     open the stream                 every 500 ms:                    every second:
+//     for each response:                if a third of the TTL has        if a whole TTL has passed since
+//       note its time                   passed since the last            the last response, give the
+//     wait 500 ms, and start over       response, send a renewal         lease up
+//
+// Here one timer stands for all three. It is set to the next tick at which one of them has something to do.
+//
+// Example: the TTL is 10 s, and the stream is at n1. Renewals go out at 3.5 s, 7 s, and so on. At 4 s, n1
+//
+//   crashes              The stream ends. At 4.5 s the client opens one at n2, and the lease lives.
+//   loses its peers      The stream requires a leader, so n1 ends it about 4 s later. The lease lives.
+//   is paused            The stream stays open until a ping times out at 19.5 s. The client gives up at 14 s.
+//
+// Giving up is the client's own decision, by its own clock. The lease may have expired earlier, or may still live
+// because a new leader has restarted its time. That is why a lock's holder needs a fencing token.
+//
+//   differs: a simulated member takes each renewal as a call of its own. The client keeps them to one member and one at
+//            a time, and plays the member's part in ending a stream that has had no leader for 2.5 election timeouts.
+//            clientv3 also sends an unanswered renewal again every 500 ms, so etcdctl can print several responses at
+//            once.
+//   differs: a session of clientv3 renews its lease right after the grant. Orrery's counts the grant as that renewal.
+//   from: etcd client/v3/lease.go (recvKeepAliveLoop, sendKeepAliveLoop, deadlineLoop);
+//         server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "sim/client/context.h"
+
+namespace orrery::client {
+
+inline constexpr Nanos kSendTick = millis(500);
+inline constexpr Nanos kDeadlineTick = seconds(1);
+
+// Until the first response tells the TTL, a client waits for its dial timeout and one second more, or else for 5 s.
+constexpr Nanos first_renewal_timeout(bool has_dial_timeout) {
+  return seconds(has_dial_timeout ? 3 : 5);
+}
+
+// In each of these, `process` is the number of a program's process.
+
+// Starts to renew the lease. `grant` is the call that has just granted it, or null.
+void start_keep_alive(ClientContext& context, std::uint64_t process, LeaseId lease,
+                      const Call* grant);
+void stop_keep_alive(ClientContext& context, std::uint64_t process);
+
+// What the stream's program has to know after an event.
+enum class LeaseEvent : std::uint8_t { None, Renewed, GivenUp };
+
+std::optional<Nanos> keep_alive_due(const Process& process);
+LeaseEvent on_keep_alive_timer(ClientContext& context, std::uint64_t process);
+// A call of the stream has ended.
+LeaseEvent on_keep_alive_response(ClientContext& context, std::uint64_t process,
+                                  std::uint64_t call);
+// The process's connection to the setback's member is gone.
+void keep_alive_connection_lost(ClientContext& context, std::uint64_t process,
+                                const Setback& setback);
+void keep_alive_endpoints_changed(ClientContext& context, std::uint64_t process);
+
+}  // namespace orrery::client

@@ -154,7 +154,7 @@ void tried(ProgramApi& api, LockHold& work, const rpc::TxnResponse& txn) {
   work.revision =
       txn.succeeded ? txn.header.revision : range_in(txn.responses.at(0)).kvs.at(0).create_revision;
   const bool first = owners.empty() || owners.front().create_revision == work.revision;
-  /// True if no older key exists under the lock's prefix. The client's own key has `work.revision`.
+  /// True if no older key exists under the lock's prefix.
   if (first) {
     return held(api, work, txn.header);
   }

@@ -66,7 +66,7 @@ std::vector<std::uint32_t> candidates(const Process& process, const Route& route
 std::uint32_t pick(const ClientContext& context, Process& process, const Route& route) {
   for (const std::uint32_t member : candidates(process, route)) {
     const Connection& connection = connection_to(context, process, member);
-    /// True if the connection to the member is ready. That is member `member`.
+    /// True if the connection to member `member` is ready.
     if (connection.state == ConnectionState::Ready) return member;
     if (connection.state == ConnectionState::Backoff) continue;
     // It is still connecting. The request goes ahead if that is the only way to show why it gets no response.

@@ -51,7 +51,7 @@ bool is_safe_to_retry(const ClientContext& context, const Call& call, const Setb
   // gRPC deals with this case by itself, and clientv3 never hears of it.
   /// True if the request never reached a member.
   if (setback.kind == Setback::Kind::Refused) return true;
-  /// Go on only if the call has attempts left. It has made `call.attempts`.
+  /// Go on only if the call has attempts left.
   if (call.attempts >= kMaxAttempts) return false;
 
   if (setback.error) {

@@ -94,7 +94,7 @@ void open_stream(ClientContext& context, std::uint64_t process) {
     return;
   }
   stream.via = member;
-  /// Go on only if the member has a leader, which a keep-alive stream requires. That is member `member`.
+  /// Go on only if member `member` has a leader, which a keep-alive stream requires.
   if (context.network.of(member) == MemberReach::Serving &&
       context.effects.endpoints().leaderless.has(member))
     return stream_ended(context, process, {Setback::Kind::NoLeader, member});
@@ -216,7 +216,7 @@ LeaseEvent on_keep_alive_response(ClientContext& context, std::uint64_t process,
     return LeaseEvent::None;
   }
   const auto& renewal = get<rpc::LeaseKeepAliveResponse>(get<rpc::LeaseResponse>(answer.response));
-  /// Go on only if the lease still exists. Its TTL is `renewal.ttl`.
+  /// Go on only if the lease still exists.
   if (renewal.ttl <= 0) return give_up(context, process, {Setback::Kind::LeaseNotFound, ended.via});
   lease_renewed(context, *stream, renewal.ttl);
   return LeaseEvent::Renewed;

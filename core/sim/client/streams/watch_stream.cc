@@ -172,7 +172,7 @@ void resume_watches(ClientContext& context, std::vector<std::uint64_t> lost,
     watch.via = endpoint_after(process, watch.via);
     // A broken connection has its own backoff. A member that has refused the stream would do so again at once.
     const bool has_tried_all = watch.attempts++ >= process.endpoints.size();
-    /// True if every endpoint has refused the stream. The next attempt is number `watch.attempts`.
+    /// True if every endpoint has refused the stream.
     if (setback.error && has_tried_all) {
       reopen_later(context, number);
     } else {

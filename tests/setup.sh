@@ -26,7 +26,7 @@ test_library_packages=(libgtest-dev libgmock-dev libbenchmark-dev)
 test_packages=(
   "${test_library_packages[@]}"
   clang-format-19 valgrind git python3 parallel
-  xvfb xdotool curl python3-etcd3 python3-etcd3gw python3-pytest
+  xvfb xdotool curl iproute2 nftables python3-etcd3 python3-etcd3gw python3-pytest
 )
 # For the one-node cluster that tests the Slurm recipe.
 slurm_packages=(munge slurmctld slurmd slurm-client)

@@ -10,10 +10,11 @@ from base64 import b64decode
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from band_runs import COMMAND, TRANSACTION, Run, console, has_silent_partitions
+from band_runs import COMMAND, TRANSACTION, Run, console
+from network import Network
 from proxy import Gate
-from real_cluster import CLIENT_PORT, ENVIRONMENT, RealCluster
-from sessions import ROOT
+from real_cluster import CLIENT_PORT, ENVIRONMENT, RealCluster, proxy_ports_of
+from sessions import MEMBERS, ROOT
 
 # Seconds. The map calls an answer late after 0.3; a real process also has to start and connect.
 LATE = 0.5
@@ -22,8 +23,9 @@ TOLERANCE = 0.15
 # The other endpoints are this many seconds slower to connect, so that gRPC sends a command's only call to the first one.
 HEAD_START = 0.1
 TRANSACTION_INPUT = 'value("a") = "0"\n\nput a 1\n\nput b 1\n\n'
-CONSOLE_FAULTS = {"kill": "crash {} keep all", "partition": "partition {}", "pause": "freeze {}", "silence": "partition {}"}
-REPAIRS = {"kill": "restart", "partition": "heal", "pause": "resume", "silence": "heal"}
+CONSOLE_FAULTS = {"kill": "crash {} keep all", "partition": "partition {}", "pause": "freeze {}"}
+REPAIRS = {"kill": "restart", "partition": "heal", "pause": "resume"}
+SILENT_FAULTS = ("silence", "cut-off")  # of a member and of a client
 EFFECT_COMMANDS = ['get "" --from-key -w json', "lease list"]
 
 
@@ -80,10 +82,11 @@ def login(run: Run) -> str:
     return ROOT if "auth enable" in run.scenario.setup else ""
 
 
-def script_of(orrery: str, run: Run) -> list[str]:
-    """Returns the run as lines for this program's console."""
-    fault = f"{CONSOLE_FAULTS[run.fault].format(run.member)} for {run.seconds * 1000:.0f}ms"
-    fault += " --silent" if run.fault == "silence" and has_silent_partitions(orrery) else ""
+def script_of(run: Run) -> list[str]:
+    """Returns the run as lines for the console."""
+    is_silent = run.fault in SILENT_FAULTS
+    fault = f"{CONSOLE_FAULTS['partition' if is_silent else run.fault].format(run.member)} for {run.seconds * 1000:.0f}ms"
+    fault += " --silent" if is_silent else ""
     lines, during = run.scenario.lines, run.scenario.during
     return [*run.scenario.preamble(), *lines[:during], f"when {run.event} {fault}" if run.event else fault, *lines[during:]]
 
@@ -109,7 +112,7 @@ def terms_of(client: str, command: str) -> list[str]:
 
 def play_simulated(orrery: str, run: Run) -> Ending:
     """A run that the console cannot finish, or whose fault never strikes, has an ending that matches no real one."""
-    script, start = script_of(orrery, run), len(run.scenario.preamble())
+    script, start = script_of(run), len(run.scenario.preamble())
     parts = [script[:start], script[start:], ["events fault"], [f"as c9: {one}{login(run)}" for one in EFFECT_COMMANDS]]
     parts[2:2] = [[f"print {term}" for term in terms_of(*subject)] for subject in subjects(run).items()]
     printed = console(orrery, [line for part in parts for line in [*part, 'echo "#part"']])
@@ -154,7 +157,7 @@ class Etcdctl:
         """Returns its last words, without the client library's log."""
         lines = [line for line in (self.out.read_text() + self.err.read_text()).splitlines() if line and line[0] != "{"]
         ending = f"exits after {self.seconds:.1f} s" if self.seconds else "runs"
-        return re.sub(r"127\.[\d.]+:\d+", "ADDRESS", " ".join([f"{self.verb} {ending}:", *lines[-1:]]))
+        return re.sub(r"10\.[\d.]+:\d+", "ADDRESS", " ".join([f"{self.verb} {ending}:", *lines[-1:]]))
 
 
 class BandPlayer:
@@ -181,7 +184,9 @@ class BandPlayer:
         makes_one_call = ROOT not in command and not command.startswith("lock")
         for index, member in enumerate(re.findall(r"n\d", command)):
             delay = HEAD_START if index > 0 and makes_one_call else 0
-            ports.append(self.cluster.proxy.serve_client(client, member, (host, CLIENT_PORT + int(member[1])), delay))
+            ports.append(proxy_ports_of(client)[int(member[1])])
+            target = (self.cluster.hosts[member], CLIENT_PORT + int(member[1]))
+            self.cluster.proxy.serve_client((host, ports[-1]), client, member, target, delay)
         endpoints = "--endpoints=" + ",".join(f"{host}:{port}" for port in ports)
         self.started[client] = Etcdctl(self.cluster, client, self.arguments(re.sub(r"--endpoints=\S+", endpoints, command)))
 
@@ -196,14 +201,20 @@ class BandPlayer:
     def strike(self) -> float:
         """Injects the fault, and returns when."""
         began = time.monotonic()
-        self.cluster.inject(self.run.fault, self.run.member)
+        if self.run.fault in SILENT_FAULTS:
+            self.cluster.drop_packets(self.run.member, drops=True)
+        else:
+            self.cluster.inject(self.run.fault, self.run.member)
         if time.monotonic() - began > TOLERANCE:
             self.failure = "the fault began late"
         return began
 
     def repair(self, began: float) -> None:
         self.sleep(began + self.run.seconds - time.monotonic())
-        self.cluster.inject(REPAIRS[self.run.fault], self.run.member)
+        if self.run.fault in SILENT_FAULTS:
+            self.cluster.drop_packets(self.run.member, drops=False)
+        else:
+            self.cluster.inject(REPAIRS[self.run.fault], self.run.member)
 
     def strike_at_moment(self) -> None:
         if not self.cluster.proxy.wait_for_moment(time_limit=5):
@@ -252,9 +263,10 @@ class BandPlayer:
 
 
 def play_real(programs: Path, run: Run, folder: Path) -> Ending:
-    """Leaves the logs in the folder. Raises FailedSetup."""
+    """Needs a process of its own, which it moves into a Network. Leaves the logs in the folder. Raises FailedSetup."""
+    network = Network(MEMBERS[: run.scenario.size])
     try:
-        with RealCluster(programs, folder, has_proxy=True, size=run.scenario.size) as cluster:
+        with RealCluster(programs, folder, has_proxy=True, network=network) as cluster:
             return BandPlayer(cluster, run).play()
     except (RuntimeError, subprocess.TimeoutExpired) as error:
         raise FailedSetup(str(error)) from error

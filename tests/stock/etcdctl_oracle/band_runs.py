@@ -1,11 +1,10 @@
 """Generates scenarios, and chooses one run from each band of their maps. The choice sees nothing of real etcd.
 
-Each seed gives one scenario and one kind of fault, and 36 consecutive seeds give every pair of a subject and a kind. A band's
+Each seed gives one scenario and one kind of fault, and 45 consecutive seeds give every pair of a subject and a kind. A band's
 run has its fault at a random one of the moments that a proxy can stage: before the line, or just before a message
 arrives. A band that has no such moment is left out.
 """
 
-import functools
 import json
 import random
 import re
@@ -19,8 +18,14 @@ from wire import RAFT_KINDS
 
 SUBJECTS = ["put", "watch", "get", "lease", "txn", "lock", "write", "holder", "put"]
 # Seconds. The map's usual durations, and some that pass a timeout of etcd or of its client.
-DURATIONS: dict[str, list[float]] = {"kill": [0.3, 2, 2, 8], "partition": [3, 3, 8], "pause": [2, 6, 6, 18], "silence": [3, 3, 8]}
-MAP_FAULTS = {"kill": "kill", "partition": "isolate", "pause": "freeze", "silence": "silent-isolate"}
+DURATIONS: dict[str, list[float]] = {
+    "kill": [0.3, 2, 2, 8],
+    "partition": [3, 3, 8],
+    "pause": [2, 6, 6, 18],
+    "silence": [3, 3, 8],
+    "cut-off": [3, 8, 18],
+}
+MAP_FAULTS = {"kill": "kill", "partition": "isolate", "pause": "freeze", "silence": "silent-isolate", "cut-off": "silent-cut-off"}
 COMMAND = r"etcdctl (.*) --client=(c\d) &"
 TRANSACTION = 'txn if value("a") = "0" then put a 1 else put b 1'
 
@@ -49,7 +54,7 @@ class Run:
     name: str  # the seed, and the number of the band
     scenario: Scenario
     fault: str  # a key of DURATIONS
-    member: str
+    member: str  # or the client that is cut off
     seconds: float
     band: str  # the outcome in the map that the run came from
     event: str  # the moment for the console's `when`; empty for the one before the line
@@ -125,12 +130,6 @@ def console(orrery: str, lines: list[str]) -> str:
     return subprocess.run([orrery, "console"], input=text, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).stdout
 
 
-@functools.cache
-def has_silent_partitions(orrery: str) -> bool:
-    """A release without them maps and plays the only partition that it has."""
-    return "--silent" in console(orrery, ["help partition"])
-
-
 def kind_of(sender: str, receiver: str, description: str) -> tuple[str, str]:
     """Returns what the proxy and the console call this message."""
     if "c" in sender + receiver:
@@ -167,8 +166,7 @@ def runs_of(orrery: str, seed: int) -> tuple[list[Run], int]:
     writer = ScenarioWriter(seed)
     scenario = writer.write()
     first = len(scenario.preamble()) + 1
-    kind = "isolate" if writer.fault == "silence" and not has_silent_partitions(orrery) else MAP_FAULTS[writer.fault]
-    faults = f"{kind}={writer.seconds * 1000:.0f}ms"
+    faults = f"{MAP_FAULTS[writer.fault]}={writer.seconds * 1000:.0f}ms"
     question = f"outcomes {first} --during {first + scenario.during} --faults {faults} --json"
     found = json.loads(console(orrery, [*scenario.preamble(), *scenario.lines, question]).splitlines()[-1])
     if found["tried"] < found["cells"]:
@@ -177,11 +175,13 @@ def runs_of(orrery: str, seed: int) -> tuple[list[Run], int]:
     runs, bands = [], 0
     for row in found["rows"]:
         # Members whose rows agree share one.
-        member = writer.dice.choice(re.findall(r"n\d", row["title"]))
+        member = writer.dice.choice(re.findall(r"\b[nc]\d", row["title"]))
         for index, band in enumerate(row["bands"]):
             bands += 1
             end = band["ends"]["step"] if band["ends"] else float("inf")
             moments = [(event, name) for name, (step, event) in messages.items() if band["begins"]["step"] <= step < end]
+            # The proxy has acknowledged a request that it holds, so it is too late to drop that.
+            moments = [(event, name) for event, name in moments if not name.startswith(f"{member}->") or member[0] == "n"]
             moments += [("", "")] if index == 0 else []
             if moments:
                 event, moment = writer.dice.choice(moments)

@@ -4,29 +4,36 @@
 bands.jsonl records the runs, and how each ended on real etcd. By default, this program only plays them in the console, and
 compares the outcome and the effect with that recording. Real clients and elections are random, so a run that disagrees is
 repeated on real etcd up to three times, and any match counts.
+
+A real run has network namespaces of its own, in which nftables drops the packets of a silent partition. Where the machine
+cannot make them, the real runs are skipped, and this program says so.
 """
 
 import argparse
 import dataclasses
 import itertools
 import json
+import multiprocessing
 import random
 import shutil
 import sys
 import tempfile
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor, as_completed
+from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor, as_completed
 from dataclasses import dataclass
 from pathlib import Path
+from typing import TypeVar
 
 from band_players import Client, Ending, FailedSetup, play_real, play_simulated, script_of
 from band_runs import Run, Scenario, runs_of
+from network import NoNamespaces, check_namespaces
 from run import fetched
 
 RECORDING = Path(__file__).resolve().parent / "bands.jsonl"
 RELEASE = "3.6.4"
 MAX_REAL_RUNS, MAX_SETUPS = 4, 3
 TARGET = 0.95
+T = TypeVar("T")
 
 
 @dataclass
@@ -65,12 +72,26 @@ def choose(orrery: str, first_seed: int, count: int) -> list[Record]:
     return [Record(run, []) for run in runs[:count]]
 
 
+def in_new_process(function: Callable[..., T], *arguments: object) -> T:
+    with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as pool:
+        return pool.submit(function, *arguments).result()
+
+
+def can_play() -> bool:
+    try:
+        in_new_process(check_namespaces)
+    except NoNamespaces as reason:
+        print(f"The runs on real etcd were skipped, because they need network namespaces and nftables: {reason}")
+        return False
+    return True
+
+
 def add_real_ending(record: Record, programs: Path, logs: Path | None) -> bool:
     """Returns False if every set-up has failed. A run without a real ending counts as a disagreement."""
     for _ in range(MAX_SETUPS):
         with tempfile.TemporaryDirectory() as folder:
             try:
-                record.real.append(play_real(programs, record.run, Path(folder)))
+                record.real.append(in_new_process(play_real, programs, record.run, Path(folder)))
             except FailedSetup as failure:
                 print(f"{record.run.name} is played again: {failure}", flush=True)
                 continue
@@ -97,9 +118,9 @@ def play_missing(options: argparse.Namespace, cases: list[Case], after_each: Cal
             after_each()
 
 
-def report(orrery: str, record: Record, simulated: Ending, is_verbose: bool) -> None:
+def report(record: Record, simulated: Ending, is_verbose: bool) -> None:
     run = record.run
-    script = script_of(orrery, run)
+    script = script_of(run)
     print(f"{run.name}: {' ; '.join(script if is_verbose else script[len(run.scenario.preamble()) :])}")
     print(f"  Orrery: {simulated}")
     for ending in record.real if is_verbose else {str(one): one for one in record.real}.values():
@@ -112,7 +133,7 @@ def judge(options: argparse.Namespace, cases: list[Case]) -> bool:
     """Prints the disagreements and the score. Returns whether enough runs agree."""
     for record, simulated in cases:
         if options.names or simulated not in record.real:
-            report(options.orrery, record, simulated, is_verbose=bool(options.names))
+            report(record, simulated, is_verbose=bool(options.names))
     agreeing = sum(simulated in record.real for record, simulated in cases)
     at_once = sum(simulated in record.real[:1] for record, simulated in cases)
     unrepeated = sum(simulated not in record.real and len(record.real) < MAX_REAL_RUNS for record, simulated in cases)
@@ -152,11 +173,11 @@ def main() -> int:
         sys.exit(f"{options.recording} has no run {min(unknown)}")
     chosen = [record for record in records if record.run.name in options.names or not options.names]
     cases = [(record, play_simulated(options.orrery, record.run)) for record in chosen]
-    if options.play:
+    if options.play and can_play():
         play_missing(options, cases, lambda: save(options.recording, records))
     if not judge(options, cases):
         return 1
-    if not options.sample:
+    if not options.sample or not can_play():
         return 0
     agreeing = [(Record(record.run, []), simulated) for record, simulated in cases if simulated in record.real]
     cases = random.sample(agreeing, min(options.sample, len(agreeing)))

@@ -1,7 +1,7 @@
 """A proxy between real etcd members, and between them and their clients. It partitions members, and stops at a message.
 
-A plain partition closes a member's peer connections and refuses new ones. A silent one holds their bytes until it
-heals. Clients reach every member in both.
+A partition closes a member's peer connections and refuses new ones, while its clients still reach it. For a silent one, see
+network.py.
 """
 
 import os
@@ -20,9 +20,6 @@ import wire
 
 Address = tuple[str, int]
 
-# etcd's limit for connecting to a peer, in seconds. The proxy has to accept a connection to learn who calls, so after this
-# time it closes one that a silent network would not have established.
-DIAL_TIMEOUT = 2
 # Seconds for the members to finish what they can do without the messages that a gate holds.
 QUIET = 0.03
 NETLINK_SOCK_DIAG, SOCK_DIAG_BY_FAMILY, NLM_F_REQUEST, INODE_OFFSET = 4, 20, 1, 84
@@ -97,11 +94,11 @@ def owner_of(caller: socket.socket, pids: dict[str, int]) -> str:
 class Proxy:
     """Each connection has a thread for each direction."""
 
-    def __init__(self, ids: dict[str, int], pids: Callable[[], dict[str, int]]) -> None:
+    def __init__(self, ids: dict[str, int], caller_of: Callable[[socket.socket], str]) -> None:
         self.names = {b"%x" % id: member for member, id in ids.items()}
-        self.pids = pids
+        self.caller_of = caller_of
         self.changed = threading.Condition()  # guards the fields below
-        self.partitioned: dict[str, bool] = {}  # whether the member's partition is silent
+        self.partitioned: set[str] = set()
         self.gate: Gate | None = None
         self.connections: set[Connection] = set()
         self.listeners: list[socket.socket] = []
@@ -110,22 +107,21 @@ class Proxy:
         """Forwards the other members' connections to this one."""
         self.listen(address, lambda caller: self.connect_peer(caller, member, target))
 
-    def serve_client(self, client: str, member: str, target: Address, delay: float) -> int:
-        """Returns a new port at which this client reaches the member, after a delay for each new connection."""
-        return self.listen((target[0], 0), lambda caller: self.connect_client(caller, client, member, target, delay))
+    def serve_client(self, address: Address, client: str, member: str, target: Address, delay: float) -> None:
+        """Forwards this client's connections to the member, after a delay for each new one."""
+        self.listen(address, lambda caller: self.connect_client(caller, client, member, target, delay))
 
-    def partition(self, member: str, is_silent: bool) -> None:
+    def partition(self, member: str) -> None:
         with self.changed:
-            self.partitioned[member] = is_silent
+            self.partitioned.add(member)
             for connection in self.connections:
-                if connection.is_between_peers and member in connection.ends and not is_silent:
+                if connection.is_between_peers and member in connection.ends:
                     connection.close()
             self.changed.notify_all()
 
     def heal(self, member: str) -> None:
         with self.changed:
-            del self.partitioned[member]
-            self.changed.notify_all()
+            self.partitioned.remove(member)
 
     def arm(self, gate: Gate | None) -> None:
         """Replaces the gate, which releases the messages that the old one holds."""
@@ -149,8 +145,7 @@ class Proxy:
                 connection.close()
             self.changed.notify_all()
 
-    def listen(self, address: Address, serve: Callable[[socket.socket], None]) -> int:
-        """Returns the port."""
+    def listen(self, address: Address, serve: Callable[[socket.socket], None]) -> None:
         listener = socket.create_server(address)
         self.listeners.append(listener)
 
@@ -164,7 +159,6 @@ class Proxy:
                     threading.Thread(target=serve_until_closed, args=(listener.accept()[0],), daemon=True).start()
 
         threading.Thread(target=accept, daemon=True).start()
-        return int(listener.getsockname()[1])
 
     def connect_client(self, caller: socket.socket, client: str, member: str, target: Address, delay: float) -> None:
         time.sleep(delay)
@@ -176,10 +170,8 @@ class Proxy:
         head = caller.recv(4096, socket.MSG_PEEK)
         # Raft's requests name their sender. Probes and lease renewals do not, and Raft may reuse a probe's connection.
         sender = re.search(rb"X-Server-From: (\w+)", head)
-        others = {name: pid for name, pid in self.pids().items() if name != member}
-        peer = self.names.get(sender[1], "unknown") if sender else owner_of(caller, others)
+        peer = self.names.get(sender[1], "unknown") if sender else self.caller_of(caller)
         with self.changed:
-            self.changed.wait_for(lambda: not any(map(self.partitioned.get, (peer, member))), DIAL_TIMEOUT)
             if peer in self.partitioned or member in self.partitioned:
                 return
         with socket.create_connection(target) as callee, reader(caller) as requests, reader(callee) as responses:
@@ -194,7 +186,7 @@ class Proxy:
         first, second = connection.ends
         with self.changed:
             self.connections.add(connection)
-            if connection.is_between_peers and False in map(self.partitioned.get, connection.ends):
+            if connection.is_between_peers and self.partitioned & connection.ends.keys():
                 connection.close()
         back = threading.Thread(target=self.copy, args=(connection, second, first, messages[second]), daemon=True)
         back.start()
@@ -214,18 +206,13 @@ class Proxy:
         connection.close()
 
     def wait_for_passage(self, connection: Connection, sender: str, receiver: str, kind: str) -> None:
-        """Returns when neither the gate nor a silent partition holds this message."""
-
-        def is_silent() -> bool:
-            return connection.is_between_peers and any(map(self.partitioned.get, connection.ends))
-
+        """Returns when the gate lets this message pass."""
         # A heartbeat could tell a follower what the gate holds back. HTTP/2's headers and pings tell nothing.
         is_message = connection.is_between_peers or kind
         with self.changed:
             if is_message and (gate := self.gate) and gate.holds(sender, receiver, kind):
                 self.changed.notify_all()
                 self.changed.wait_for(lambda: connection.is_closed or self.gate is not gate)
-            self.changed.wait_for(lambda: connection.is_closed or not is_silent())
 
 
 @contextmanager

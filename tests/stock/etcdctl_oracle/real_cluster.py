@@ -1,42 +1,60 @@
-"""Runs real etcd members on a loopback address of their own, and kills, pauses and partitions them."""
+"""Runs real etcd members on a loopback address of their own or in a Network, and kills, pauses and partitions them."""
 
 import hashlib
 import itertools
 import os
 import shutil
 import signal
+import socket
 import subprocess
 import time
 from pathlib import Path
 
-from proxy import Proxy
+from network import Network
+from proxy import Proxy, owner_of
 from sessions import LEADER, MEMBERS
 
 # Below the range from which the kernel gives out ports, so that a killed member finds its own free again.
-CLIENT_PORT, PEER_PORT, PROXY_PORT = 23700, 23800, 23900
+CLIENT_PORT, PEER_PORT, PROXY_PORT, CLIENT_PROXY_PORT = 23700, 23800, 23900, 24000
 # These settings save CPU. With a single thread, Go would decide some races the same way in every run.
 ENVIRONMENT = {"GOMAXPROCS": "2", "GOGC": "400", "PATH": os.environ["PATH"]}
 ADDRESSES = itertools.count(1)
 
 
+def proxy_ports_of(client: str) -> range:
+    """Returns the ports at which this client reaches the members, by their numbers."""
+    first = CLIENT_PROXY_PORT + 10 * int(client[1])
+    return range(first, first + 10)
+
+
 class RealCluster:
     """A context manager that starts the members, makes LEADER lead, and kills them at its end."""
 
-    def __init__(self, programs: Path, folder: Path, has_proxy: bool = False, flags: tuple[str, ...] = (), size: int = 3) -> None:
-        self.programs, self.folder, self.flags = programs, folder, flags
-        self.members = MEMBERS[:size]
+    def __init__(
+        self, programs: Path, folder: Path, has_proxy: bool = False, flags: tuple[str, ...] = (), network: Network | None = None
+    ) -> None:
+        self.programs, self.folder, self.flags, self.network = programs, folder, flags, network
+        self.members = list(network.addresses) if network else MEMBERS
         number = next(ADDRESSES)
-        self.host = f"127.{10 + os.getpid() % 240}.{number // 250 % 250}.{number % 250 + 1}"
+        self.host = network.own_address if network else f"127.{10 + os.getpid() % 240}.{number // 250 % 250}.{number % 250 + 1}"
+        self.hosts = network.addresses if network else dict.fromkeys(self.members, self.host)
         port = PROXY_PORT if has_proxy else PEER_PORT
         self.peer_urls = {member: f"http://{self.host}:{port + int(member[1])}" for member in self.members}
-        self.endpoints = {member: f"{self.host}:{CLIENT_PORT + int(member[1])}" for member in self.members}
+        self.endpoints = {member: f"{self.hosts[member]}:{CLIENT_PORT + int(member[1])}" for member in self.members}
         # etcd lists members by ID, and the simulator's IDs are in the order n3, n2, n1.
         self.token = next(token for token in map(str, itertools.count()) if self.is_in_order(token))
         self.ids = {member: self.id_of(member, self.token) for member in self.members}
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
-        self.proxy = Proxy(self.ids, lambda: {member: process.pid for member, process in self.processes.copy().items()})
+        self.proxy = Proxy(self.ids, self.caller_of)
         for member in self.members if has_proxy else []:
-            self.proxy.serve_peers((self.host, PROXY_PORT + int(member[1])), member, (self.host, PEER_PORT + int(member[1])))
+            target = (self.hosts[member], PEER_PORT + int(member[1]))
+            self.proxy.serve_peers((self.host, PROXY_PORT + int(member[1])), member, target)
+
+    def caller_of(self, caller: socket.socket) -> str:
+        """Returns the member that has made this connection to the proxy."""
+        if self.network:
+            return next(member for member, host in self.hosts.items() if host == caller.getpeername()[0])
+        return owner_of(caller, {member: process.pid for member, process in self.processes.copy().items()})
 
     def id_of(self, member: str, token: str) -> int:
         """Returns the ID that etcd computes for an initial member."""
@@ -71,10 +89,11 @@ class RealCluster:
         client_url = f"http://{self.endpoints[member]}"
         command = [str(self.programs / "etcd"), f"--name={member}", f"--data-dir={self.folder / member}", "--unsafe-no-fsync"]
         command += [f"--listen-client-urls={client_url}", f"--advertise-client-urls={client_url}", "--bcrypt-cost=4"]
-        command += [f"--listen-peer-urls=http://{self.host}:{PEER_PORT + int(member[1])}", "--logger=zap"]
+        command += [f"--listen-peer-urls=http://{self.hosts[member]}:{PEER_PORT + int(member[1])}", "--logger=zap"]
         command += [f"--initial-advertise-peer-urls={self.peer_urls[member]}", f"--initial-cluster-token={self.token}"]
         command += ["--initial-cluster=" + ",".join(f"{name}={url}" for name, url in self.peer_urls.items()), *self.flags]
         command += flags
+        command[:0] = self.network.namespaces[member].prefix if self.network else []
         with (self.folder / f"{member}.log").open("a") as log:
             self.processes[member] = subprocess.Popen(command, env=ENVIRONMENT, stdout=log, stderr=log)
 
@@ -95,7 +114,7 @@ class RealCluster:
         self.insist(f"--endpoints={self.endpoints[member]}", "get", "a", "--consistency=s")
 
     def inject(self, kind: str, member: str) -> None:
-        """Injects or repairs a fault: kill, restart, pause, resume, partition, silence or heal."""
+        """Injects or repairs a fault: kill, restart, pause, resume, partition or heal."""
         if kind == "kill":
             self.kill(member)
         elif kind == "restart":
@@ -109,7 +128,17 @@ class RealCluster:
         elif kind == "heal":
             self.proxy.heal(member)
         else:
-            self.proxy.partition(member, is_silent=kind == "silence")
+            self.proxy.partition(member)
+
+    def drop_packets(self, name: str, drops: bool) -> None:
+        """Begins or ends a silent partition of a member or a client."""
+        assert self.network
+        if not drops:
+            self.network.heal(name)
+        elif name in self.members:
+            self.network.isolate_member(name, CLIENT_PORT + int(name[1]), PROXY_PORT + int(name[1]))
+        else:
+            self.network.isolate_client(proxy_ports_of(name))
 
     def elections(self) -> int:
         """Returns how many elections the members have won, according to their logs."""

@@ -18,7 +18,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-COMMIT = "6e6c2696"
+COMMIT = "0d5179c25"
 PINNED = HERE / "pinned.txt"
 
 

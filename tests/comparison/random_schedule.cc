@@ -48,7 +48,7 @@ std::uint32_t RandomSchedule::some_member(const sim::World& world) {
 
 // The counts are those of the compared commit, so that a later model, bug or rule leaves the schedules as they are.
 void RandomSchedule::choose_switches() {
-  constexpr std::int64_t kModels = 9;
+  constexpr std::int64_t kModels = 10;
   constexpr std::size_t kBugs = 51;
   constexpr std::size_t kRules = 61;
   config_.settings.set_model(static_cast<std::uint32_t>(one_in(3) ? kModels : between(1, kModels)));

@@ -171,7 +171,7 @@ struct Install {
   friend bool operator==(const Install&, const Install&) = default;
 };
 
-// Cuts one direction of a link. Messages in flight wait, and those sent meanwhile are lost, except on a
+// Cuts one direction of a link. The messages in flight and those sent meanwhile are lost, except on a
 // client's stream, where TCP retransmits them.
 // A silent cut drops packets without a word to either end. The sender notices nothing, and TCP retransmits everything
 // when the link heals, unless the connection has timed out by then.

@@ -94,11 +94,10 @@ void World::announce_endpoints(ActionContext& effects) {
   }
 }
 
-void World::withdraw_request(std::uint32_t client, std::uint64_t call) {
-  const client::Call& asked = *(*clients_.find(client))->calls().find(call);
-  const ChannelId id{server::client_address(client), server::member_address(asked.via),
+void World::withdraw_request(std::uint32_t client, std::uint32_t member, std::uint64_t call) {
+  const ChannelId id{server::client_address(client), server::member_address(member),
                      server::Channel::Calls};
-  const ChannelState* channel = asked.is_connecting ? network_.channels().find(id) : nullptr;
+  const ChannelState* channel = network_.channels().find(id);
   if (channel == nullptr) return;
   for (const InFlight& message : channel->queue) {
     const auto* request = get_if<server::CallRequest>(&message.payload);

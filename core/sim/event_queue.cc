@@ -39,6 +39,12 @@ Subject subject_of(const OneOf<ChannelId, RunLane>& what) {
   return lane_subject(lane.member, lane.lane);
 }
 
+// Whether a plain cut does. External nodes exchange datagrams, and a merged world only mirrors its members' networks.
+bool closes_connections(const WorldConfig& config) {
+  return config.program.empty() && config.worlds.empty() &&
+         !server::cuts_keep_messages(config.settings.model());
+}
+
 // Returns the commit index of a leader that the member can reach, and that has committed an entry of its own term.
 std::optional<Index> reachable_commit(const World& world, std::uint32_t no) {
   const server::Address own = server::member_address(no);
@@ -121,7 +127,6 @@ Result<void> World::act(ActionContext& /*effects*/, const Wait& action) {
   return {};
 }
 
-// differs: a message that is in flight when a plain cut begins waits for the heal. A closed connection would lose it.
 Result<void> World::act(ActionContext& effects, const Cut& action) {
   if (network_.is_cut(action.from, action.to)) {
     return fail(Errc::InvalidState, text("the network link {}->{} is already cut",
@@ -142,6 +147,8 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
     // The network of the 6.5840 labs keeps nothing for a disconnected member.
     fail_calls_on(action.from, action.to);
     network_.clear(action.from, action.to);
+  } else if (closes_connections(config_)) {
+    drop_in_flight(effects, action.from, action.to);
   }
   if (action.from.kind != action.to.kind) announce_endpoints(effects);
   return {};
@@ -241,8 +248,9 @@ void World::unschedule_head(const ChannelId& id) {
 
 void World::do_client_work(ActionContext& effects, server::Effects& member_effects,
                            std::uint32_t client) {
-  flush(member_effects);
   client::PendingClientWork pending_work = edit_client(client).take_pending_work();
+  for (const auto& [member, call] : pending_work.unsent) withdraw_request(client, member, call);
+  flush(member_effects);
   for (client::ExternalClientResponse& response : pending_work.responses)
     external_responses_.push_back(std::move(response));
   const auto& calls = (*clients_.find(client))->calls();

@@ -118,6 +118,8 @@ void World::transmit(Effects& effects, const Packet& packet) {
     effects.note(text("{} {} {} {}", server::to_text(packet.from), lost ? "x" : "->",
                       server::to_text(packet.to), external_node::payload_text(packet.payload)));
   }
+  if (between_members && holds_alternative<server::CallRequest>(packet.payload))
+    peer_streams_.set_idle_since(packet.from.no, packet.to.no, std::nullopt);
   if (lost) {
     if (between_members && !is_letter && member(packet.from.no).up()) {
       server::peer_unreachable(effects, edit_member(packet.from.no), packet);
@@ -219,6 +221,7 @@ void World::track_peer_streams(std::uint32_t dying) {
         stream = with_silence(was, is_silent, now_);
       }
       stream.hangs = is_cut || is_paused(one) || is_paused(peer);
+      stream.drops_packets = is_cut;
       if (stream != was) peer_streams_.set(no, other, stream);
     }
   }
@@ -235,6 +238,25 @@ void World::drop_timed_out_streams(const Address& from, const Address& to) {
        {server::Channel::Append, server::Channel::General, server::Channel::Pipeline}) {
     while (const InFlight* message = network_.front({from, to, channel}))
       (void)network_.take({from, to, channel, message->number});
+  }
+}
+
+// A plain cut closes connections, so it loses what is in flight just as it loses what is sent later. The sender of a
+// Raft message finds out at its next one, but that of a snapshot is still waiting for this one.
+void World::drop_in_flight(const ActionContext& effects, const Address& from, const Address& to) {
+  const auto channels = network_.channels();  // a copy, because the loop changes them
+  for (const auto& [id, channel] : channels) {
+    if (id.from != from || id.to != to) continue;
+    for (const InFlight& message : channel.queue) {
+      const Packet packet{from, to, id.channel, message.payload};
+      if (is_retransmitted(*this, packet)) continue;
+      (void)network_.take({from, to, id.channel, message.number});
+      if (!holds_alternative<CopyOnWrite<server::SnapshotPost>>(packet.payload) || !is_up(from))
+        continue;
+      Effects sender_effects = effects.step(*this, from.no);
+      server::peer_unreachable(sender_effects, edit_member(from.no), packet);
+      refresh_member(from.no);
+    }
   }
 }
 

@@ -265,6 +265,9 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
   }
   // The member was just down and refused the client's earlier packets, so the client will resend all of them.
   if (network_.is_reset(packet)) return {};
+  if (id.from.kind == Address::Kind::Member &&
+      holds_alternative<server::CallAnswer>(packet.payload))
+    peer_streams_.set_idle_since(id.to.no, id.from.no, now_);
   const auto panic = panic_of(*this, [&] { deliver_to_member(member_effects, member, packet); });
   if (panic) panicked(id.to.no, *panic);
   flush(member_effects);
@@ -386,7 +389,8 @@ Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
       server::expire_call(edit_member(via), server::client_address(action.client), action.call)) {
     refresh_member(via);
   }
-  withdraw_request(action.client, action.call);
+  if ((*client)->calls().find(action.call)->is_connecting)
+    withdraw_request(action.client, via, action.call);
   Effects member_effects = client_step(effects, action.client);
   edit_client(action.client).time_out(member_effects, action.call, reachability(action.client));
   do_client_work(effects, member_effects, action.client);

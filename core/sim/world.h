@@ -234,6 +234,9 @@ class World {
   void track_peer_streams(std::uint32_t dying = 0);
   // Drops what a silent link between members has held, if its reader has closed the streams meanwhile.
   void drop_timed_out_streams(const server::Address& from, const server::Address& to);
+  // Drops what a plain cut loses of the messages that are in flight when it begins.
+  void drop_in_flight(const ActionContext& effects, const server::Address& from,
+                      const server::Address& to);
   void start_on_empty_disk(server::Effects& effects, std::uint32_t no);
   void set_paused(std::uint32_t no, bool paused);
   bool is_up(const server::Address& address) const;  // whether it is an existing, running member
@@ -261,8 +264,8 @@ class World {
   std::uint64_t endpoint_summary() const;
   // Lets the clients notice that a member or a link has changed.
   void announce_endpoints(ActionContext& effects);
-  // Takes back a timed-out request that etcdctl would never have sent, because it had no connection.
-  void withdraw_request(std::uint32_t client, std::uint64_t call);
+  // Takes back a request that is still in flight, because the connection for it was never made or is closed.
+  void withdraw_request(std::uint32_t client, std::uint32_t member, std::uint64_t call);
   // Carries out the effects of a client's step, messages first.
   void do_client_work(ActionContext& effects, server::Effects& member_effects,
                       std::uint32_t client);

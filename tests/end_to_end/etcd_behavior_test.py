@@ -104,3 +104,48 @@ def test_candidates_without_leases_all_win_if_they_ignore_their_sessions(console
     waiting = [f"elect svc {name} --name {name} --ttl=2 {flag}" for name in "BC"]
     ended = ("lease revoke L2", "lease revoke L3", "run 3s", "cancel A", "run 1s")
     console("cluster 1", "settle election", "elect svc A --name A", *waiting, *ended, f"expect {outcome}")
+
+
+@pytest.mark.parametrize(("release", "is_endless"), [("v3.4.23", True), ("v3.4.32", False), ("v3.5.13", True), ("v3.6.4", False)])
+def test_a_deposed_leader_of_an_early_release_reports_an_endless_lease(console, release, is_endless):
+    question = "etcdctl lease timetolive L1 --endpoints=n2"
+    setup = (exactly(release, 3), "move-leader n3", "run 1s", "lease grant 60", question)
+    answer = console(*setup, "partition n3 for 3s --silent", question).splitlines()[-1]
+    assert "remaining(" in answer
+    assert ("remaining(9223372036s)" in answer) == is_endless
+
+
+@pytest.mark.parametrize(
+    ("release", "refusal"),
+    [
+        ("v3.4.13", "permission denied"),
+        ("v3.4.23", ""),
+        ("v3.4.25", "invalid auth token"),
+        ("v3.5.5", "permission denied"),
+        ("v3.5.6", ""),
+        ("v3.6.4", "invalid auth token"),
+    ],
+)
+def test_a_new_watch_on_a_stream_with_an_expired_token_depends_on_the_release(console, release, refusal):
+    setup = (f"cluster 1 --as {release} --exact --auth-token-ttl 10", "settle", "user add root:pw", "auth enable")
+    watches = ("watch a --user root:pw --keep-token", "run 12s", "watch b --user root:pw --keep-token --with w1 &", "run 1s")
+    puts = ("put a 1 --user root:pw", "put b 1 --user root:pw", "run 1s")
+    output = console(*setup, *watches, *puts, f"expect w1.events == 1 and w2.events == {0 if refusal else 1}")
+    assert refusal in output
+
+
+def test_a_watch_from_the_empty_key_is_checked_as_one_from_the_smallest(console):
+    users = ("user add root:pw", "user add u:pw", "role add r", "user grant-role u r", 'role grant-permission r read "" --prefix')
+    watch = ("auth enable", 'watch "" z --user=u:pw', "put k v --user=root:pw", "run 1s", "expect w1.events == 1")
+    console(exactly("v3.6.4"), *users, *watch)
+
+
+@pytest.mark.parametrize(("state", "panic"), [("existing", "tocommit"), ("new", "already been bootstrapped")])
+def test_the_initial_cluster_state_decides_how_a_wiped_member_fails(console, state, panic):
+    wiped = (exactly("v3.4.23", 3), "move-leader n3", "put a 1", "stop n2", "wipe n2")
+    assert panic in console(*wiped, f"restart n2 --initial-cluster-state {state}", "run 3s")
+
+
+def test_a_member_with_data_ignores_the_initial_cluster_state(console):
+    restart = ("crash n2", "restart n2 --initial-cluster-state existing", "run 3s")
+    console(exactly("v3.6.4", 3), "put a 1", *restart, 'expect n2.exists("a")')

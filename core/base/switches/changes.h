@@ -94,9 +94,14 @@ enum class Change : std::uint16_t {
   TokenNamesEarlierEntry,
   LearnerRefusalEndsWatch,
   ClientResumesAfterProgress,
+  // -- These came with model 11.
+  DeposedLeaderWithholdsTtl,
+  WatchReportsTokenErrors,
+  ClientReopensWatchForToken,
+  ClientAcceptsWatchRefusal,
 };
 
-inline constexpr std::size_t kChanges = 70;
+inline constexpr std::size_t kChanges = 74;
 static_assert(kChanges <= kMaxSwitches, "raise kMaxSwitches");
 
 }  // namespace orrery::switches

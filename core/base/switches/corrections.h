@@ -61,6 +61,11 @@ enum class Correction : std::uint16_t {
   ForwardedCallsAwaitAnswer,
   ForwardedProposalsAwaitLeader,
   ProposalsComeLastAfterPause,
+  ForwardingDialsLeader,
+  ForwardingSleepsWithoutLeader,
+  TtlIsAnsweredWhereItArrives,
+  WatchRefusalsDependOnRelease,
+  EmptyWatchKeyIsSmallest,
 };
 
 }  // namespace orrery::switches

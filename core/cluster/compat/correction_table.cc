@@ -194,6 +194,23 @@ constexpr std::array kCorrectionRows{
                   "etcdserver/api/rafthttp/peer.go (startPeer)",
                   "A member that wakes from a pause reads its peers' other messages before their "
                   "proposals."},
+    CorrectionRow{Correction::ForwardingDialsLeader, "ForwardingDialsLeader", 11,
+                  "etcdserver/api/rafthttp/util.go (NewRoundTripper)",
+                  "A follower without an idle connection to the leader has to dial, and gives up "
+                  "after a second and an election timeout."},
+    CorrectionRow{Correction::ForwardingSleepsWithoutLeader, "ForwardingSleepsWithoutLeader", 11,
+                  "etcdserver/v3_server.go (waitLeader)",
+                  "A call that only the leader serves looks for one once per election timeout."},
+    CorrectionRow{Correction::TtlIsAnsweredWhereItArrives, "TtlIsAnsweredWhereItArrives", 11,
+                  "lease/leasehttp/http.go (ServeHTTP)",
+                  "A member that no longer leads does not pass on a question about a lease's "
+                  "remaining time that a follower has forwarded to it."},
+    CorrectionRow{Correction::WatchRefusalsDependOnRelease, "WatchRefusalsDependOnRelease", 11,
+                  "etcdserver/api/v3rpc/watch.go (recvLoop)",
+                  "The reason with which a watch is refused depends on the release."},
+    CorrectionRow{Correction::EmptyWatchKeyIsSmallest, "EmptyWatchKeyIsSmallest", 11,
+                  "etcdserver/api/v3rpc/watch.go (recvLoop)",
+                  "A watch's empty key becomes the smallest key before its permission is checked."},
 };
 
 }  // namespace

@@ -335,6 +335,30 @@ constexpr std::array kChangeRows{
         "A watch resumes after the revision of its last progress notification. If they are named, "
         "earlier releases repeat that revision's events.",
         true},
+    ChangeRow{Change::DeposedLeaderWithholdsTtl,
+              "DeposedLeaderWithholdsTtl",
+              {32, 14, 0, 0},
+              "etcdserver/v3_server.go (leaseTimeToLive)",
+              "A member that no longer leads does not report a lease's remaining time. Earlier "
+              "releases report 9223372036 seconds.",
+              true},
+    ChangeRow{Change::WatchReportsTokenErrors,
+              "WatchReportsTokenErrors",
+              {22, 6, 0, 0},
+              "etcdserver/api/v3rpc/watch.go (recvLoop)",
+              "A watch that is refused for its token gets that reason. Earlier releases say "
+              "\"permission denied\"."},
+    ChangeRow{Change::ClientReopensWatchForToken,
+              "ClientReopensWatchForToken",
+              {22, 6, kNever, kNever},
+              "3.4.23 clientv3 watch.go (shouldRetryWatch)",
+              "If a watch is refused for its token, the client logs in again and opens a new "
+              "stream, unless it also has the next change."},
+    ChangeRow{Change::ClientAcceptsWatchRefusal,
+              "ClientAcceptsWatchRefusal",
+              {25, 7, 0, 0},
+              "clientv3 watch.go (run)",
+              "The client cancels a watch that is refused for its token."},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 

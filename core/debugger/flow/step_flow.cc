@@ -100,6 +100,7 @@ class PacketFlow {
     }
     LossReason reason = has_receiver ? LossReason::ConnectionClosed : LossReason::ReceiverDown;
     if (holds_alternative<sim::Drop>(action_)) reason = LossReason::Dropped;
+    if (holds_alternative<sim::Cut>(action_)) reason = LossReason::CutLink;
     flow_.lost.push_back({std::move(item), reason});
   }
 

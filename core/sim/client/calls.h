@@ -85,6 +85,8 @@ struct Call {
   std::vector<rpc::Request> auxiliary;   // the requests to send, one by one, before `request`
   std::vector<rpc::AlarmMember> alarms;  // the alarms disarmed so far
 
+  bool hashes_all = false;  // not state: see digests_omit_client_progress()
+
   // The request that the call is busy with, once it has logged in.
   const rpc::Request& pending_request() const {
     return auxiliary.empty() ? request : auxiliary.front();
@@ -95,7 +97,7 @@ struct Call {
     return each && plan.lists_members_at.empty() && !logs_in_once;
   }
 
-  // Digests fix this order.
+  // Digests fix this order. `style` follows from `line`.
   template <class F>
   void fields(F&& f) const {
     f("line", line), f("request", request), f("via", via), f("fixed_via", fixed_via);
@@ -104,6 +106,11 @@ struct Call {
     f("logging_in", auth.is_pending), f("token", auth.token), f("login_failed", auth.has_failed);
     f("watches_on", watches_on), f("program", program), f("invoked", invoked);
     f("deadline", deadline), f("returned", returned), f("answer", answer), f("chunks", chunks);
+    if (!hashes_all) return;
+    f("process", process), f("is_keep_alive", is_keep_alive), f("progress", progress);
+    f("is_connecting", is_connecting), f("setback", setback), f("is_first_login", auth.is_first);
+    f("token_rejections", auth.rejections), f("keeps_token", login.keeps_token);
+    f("has_deadline", has_deadline), f("plan", plan);
   }
   friend bool operator==(const Call&, const Call&) = default;
 };
@@ -149,6 +156,7 @@ struct Watch {
   SendState progress = SendState::Sent;
   std::optional<Setback> setback;  // why its last stream ended, until it opens the next
   bool awaits_ping = false;        // only for the simple client
+  bool hashes_all = false;         // not state: see digests_omit_client_progress()
 
   bool is_read() const { return !paused && !app_paused; }
 
@@ -165,6 +173,9 @@ struct Watch {
     if (app_paused) f("app_paused", app_paused), f("buffered", buffered);
     if (!endpoints.empty()) f("endpoints", endpoints);
     if (awaits_ping) f("awaits_ping", awaits_ping);
+    if (!hashes_all) return;
+    f("process", process), f("progress", progress), f("setback", setback);
+    f("needs_leader", needs_leader);
   }
   friend bool operator==(const Watch&, const Watch&) = default;
 };

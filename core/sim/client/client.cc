@@ -47,7 +47,8 @@ void connection_lost(ClientContext& context, std::uint64_t number, const Setback
 }
 
 void ping_timed_out(ClientContext& context, std::uint64_t number) {
-  for (const std::uint32_t member : close_silent_connections(context, number)) {
+  for (const Setback& silence : close_silent_connections(context, number)) {
+    const std::uint32_t member = silence.member;
     // The member learns of it when it reads again, and then drops its watchers.
     OrderedMap<std::uint64_t, bool> streams;
     for (const std::uint64_t no : context.process(number).watches) {
@@ -56,7 +57,7 @@ void ping_timed_out(ClientContext& context, std::uint64_t number) {
           streams.put(watch.stream, true))
         context.send(member, server::CallReset{.number = watch.stream, .is_watch = true});
     }
-    connection_lost(context, number, {Setback::Kind::PingTimedOut, member});
+    connection_lost(context, number, silence);
   }
 }
 

@@ -24,6 +24,10 @@ struct ClientContext {
 
   Nanos now() const { return effects.now(); }
   const server::Settings& settings() const { return effects.settings(); }
+  bool hashes_all() const { return !server::digests_omit_client_progress(settings().model()); }
+  bool approximates_etcdctl() const {
+    return server::clients_approximate_etcdctl(settings().model());
+  }
   // Whether the client, which is of the cluster's release, has this change.
   bool release_does(switches::Change change) const;
 

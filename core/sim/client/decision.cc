@@ -23,6 +23,7 @@ std::string to_text(const Setback& setback) {
     case Setback::Kind::NoHandshake: return text("n{} did not complete the handshake", member);
     case Setback::Kind::ConnectionBroke: return text("the connection to n{} broke", member);
     case Setback::Kind::PingTimedOut: return text("n{} did not answer a ping", member);
+    case Setback::Kind::NotAcknowledged: return text("n{} did not acknowledge its packets", member);
     case Setback::Kind::NoLeader: return text("n{} had no leader", member);
     case Setback::Kind::ErrorResponse:
       return text("n{} responded \"{}\"", member, setback.error ? setback.error->detail : "");

@@ -26,6 +26,7 @@ struct Setback {
     ErrorResponse,    // it responded with `error`
     NoResponse,       // it did not respond in time
     LeaseNotFound,    // it responded that the lease no longer exists
+    NotAcknowledged,  // TCP heard nothing of what it had sent, so the kernel closed the connection
   };
   Kind kind = Kind::Refused;
   std::uint32_t member = 0;
@@ -42,7 +43,7 @@ struct ClientDecision {
     Waits,             // it will try again after `wait`, or when a handshake completes if that is 0
     DidNotRetry,       // it reported the failure, because the request may have taken effect
     LoggedInAgain,     // it asked for a new auth token
-    ClosedConnection,  // its ping went unanswered
+    ClosedConnection,  // its ping or its data went unanswered
     GaveUpLease,       // it stopped renewing `lease`
   };
   // What the decision is about. A number is 0 if it does not apply. A program's call or watch has both numbers, and

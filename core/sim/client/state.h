@@ -49,6 +49,8 @@ struct PendingClientWork {
   std::vector<std::uint64_t> closed;
   // The calls that got a new deadline, with their old one.
   std::vector<std::pair<std::uint64_t, Nanos>> extended;
+  // The requests that a closed connection has not delivered, each with its member and its call.
+  std::vector<std::pair<std::uint32_t, std::uint64_t>> unsent;
   std::vector<TimerMove> timers;
   std::vector<std::uint32_t> restarts;            // members that the monkey restarts
   std::vector<ExternalClientResponse> responses;  // responses for external clients
@@ -97,6 +99,7 @@ struct ClientState {
   ExternalClients external_clients = {};
   OrderedMap<TimerId, Nanos> timers = {};
   PendingClientWork pending_work = {};
+  bool hashes_all = false;  // not state: see digests_omit_client_progress()
 
   template <class F>
   void fields(F&& f) const {
@@ -109,7 +112,8 @@ struct ClientState {
     // The rest is visited only when it is in use, so that the digests in older saved runs stay valid.
     if (!external_clients.empty()) f("guests", external_clients);
     if (!kept_tokens.empty()) f("kept_tokens", kept_tokens);
-    if (!decisions.empty()) f("processes", processes), f("decisions", decisions);
+    if (hashes_all || !decisions.empty()) f("processes", processes), f("decisions", decisions);
+    if (hashes_all) f("next_process", next_process);
   }
   friend bool operator==(const ClientState&, const ClientState&) = default;
 };

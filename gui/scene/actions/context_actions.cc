@@ -71,7 +71,7 @@ constexpr std::array kRows{
     Row{On::Link, carries_one_way, Icon::Hand, "Heal it in both directions", "", "K",
         "heal {link}"},
     Row{On::Link, carries_both_ways, Icon::Scissors, "Cut it both ways",
-        "Messages in flight wait; new messages are dropped.", "K", "cut {link}"},
+        "Its messages are lost until it is healed.", "K", "cut {link}"},
     Row{On::Link, carries_there, Icon::Scissors, "Cut it from {a} to {b} only", "", "",
         "cut {a}->{b}"},
     Row{On::Link, carries_back, Icon::Scissors, "Cut it from {b} to {a} only", "", "",

@@ -110,7 +110,7 @@ TEST(TruePictures, AnEntryIsSentOnlyOnceItsMessageHasLeftAndThenWaitsBeforeACut)
   ShownRun run;
   run.run("put a 1 --via n3 &\nuntil leader.last > leader.commit within 1s");
   EXPECT_FALSE(shows(run.draw("raft-logs"), "|sent|"));
-  run.run("hold n3->n1\nrun 5ms\npartition n1\nrelease");
+  run.run("hold n3->n1\nrun 5ms\npartition n1 --silent\nrelease");
   EXPECT_TRUE(shows(run.draw("raft-logs"), "|sent|"));
   EXPECT_TRUE(shows(run.draw("messages"), "|AppendEntries 5, held by the cut|"));
   const Picture cluster = run.draw("cluster");

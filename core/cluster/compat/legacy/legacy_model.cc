@@ -138,6 +138,7 @@ Behavior as_recorded(Behavior behavior, const Release& release,
                      std::uint32_t model) {
   ChangeSet& changes = behavior.changes;
   if (flips_pre_vote) changes.set(Change::PreVoteByDefault, !changes.has(Change::PreVoteByDefault));
+  if (model < 11) undo_from(Change::DeposedLeaderWithholdsTtl, changes);
   if (model < 9) undo_from(Change::MemberListIsLocal, changes);
   if (model < 8) undo_from(Change::BackendValidatesMembership, changes);
   if (model < 5) undo_from(Change::FastLeaseKeepAlive, changes);

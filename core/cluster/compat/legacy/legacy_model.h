@@ -81,6 +81,29 @@ constexpr bool clients_lack_connections(std::uint32_t model) {
   return model < 10;
 }
 
+// Whether a message that is in flight when a plain cut begins waits for the heal, instead of being lost.
+constexpr bool cuts_keep_messages(std::uint32_t model) {
+  return model < 11;
+}
+
+// Whether only a ping tells a simulated client of a cut, although its kernel gets no acknowledgments. What it has
+// written to the connection then still arrives after it has closed that.
+constexpr bool clients_ignore_acknowledgments(std::uint32_t model) {
+  return model < 11;
+}
+
+// Whether simulated commands only resemble etcdctl's. Their timeout then begins after the login, most of those that
+// have none get 5 s, an observer outlives its watch, a candidate checks its key, and a resignation is a plain delete.
+constexpr bool clients_approximate_etcdctl(std::uint32_t model) {
+  return model < 11;
+}
+
+// Whether digests leave out how far a client has come with its calls, watches and connections. Digests are cached and
+// cannot ask for the model, so in later models each of these records gets the flag `hashes_all`.
+constexpr bool digests_omit_client_progress(std::uint32_t model) {
+  return model < 11;
+}
+
 // Whether digests cover the text of errors, of panics and of what client programs print. Digests are cached and cannot
 // ask for the model, so a value with such text gets the flag `hashes_prose` when it enters a world of an old model.
 constexpr bool digests_cover_prose(std::uint32_t model) {

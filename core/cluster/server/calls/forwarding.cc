@@ -56,16 +56,8 @@ bool is_request_open(const Context& context, const HandlerLane& handler) {
   return asked != 0 && context.effects.stream_between(context.member.no(), asked).hangs;
 }
 
-}  // namespace
-
-HandlerPhase forward(Context& context, std::uint64_t no, HandlerLane& handler) {
-  if (context.now() >= handler.deadline) return refuse(handler, why_not_forwarded(context));
-  if (is_request_open(context, handler)) {
-    handler.retry_at = std::min(context.now() + kAskAgain.value(), handler.deadline);
-    return HandlerPhase::WaitPeer;
-  }
-  if (is_leader(context.memory)) return serve_as_new_leader(context, no, handler);
-  handler.forwarded_to = member_address(number_of(context.member, context.memory.seen_leader));
+HandlerPhase send_to_leader(Context& context, std::uint64_t no, HandlerLane& handler) {
+  handler.dials_until.reset();
   handler.retry_at = context.now() + kAskAgain.value();
   if (handler.forwarded_to.no != 0) {  // its address is known
     context.send(handler.forwarded_to, Channel::Calls,
@@ -74,7 +66,83 @@ HandlerPhase forward(Context& context, std::uint64_t no, HandlerLane& handler) {
   return HandlerPhase::WaitPeer;
 }
 
+// ---- A leader behind a silent partition
+//
+// A request on an open connection is retransmitted for as long as the call lasts. But a new connection has a timeout,
+// so a follower that has not called the leader lately is free to ask its successor after two seconds.
+
+bool drops_packets(const Context& context, const Address& peer) {
+  return context.effects.stream_between(context.member.no(), peer.no).drops_packets;
+}
+
+bool must_wait_for_connection(const Context& context, const Address& leader) {
+  if (!context.has_correction(Correction::ForwardingDialsLeader)) return false;
+  return drops_packets(context, leader) &&
+         !context.effects.has_idle_connection(context.member.no(), leader.no);
+}
+
+HandlerPhase await_connection(const Context& context, HandlerLane& handler) {
+  constexpr Nanos kSynTimeout = seconds(1);  // until TCP sends its SYN again
+  handler.retry_at =
+      std::min({context.now() + kSynTimeout.value(), *handler.dials_until, handler.deadline});
+  return HandlerPhase::WaitPeer;
+}
+
+HandlerPhase begin_dial(const Context& context, HandlerLane& handler) {
+  const Nanos dial_timeout = seconds(1) + context.settings().raft.election_timeout().value();
+  handler.dials_until = context.now() + dial_timeout.value();
+  return await_connection(context, handler);
+}
+
+HandlerPhase continue_dial(Context& context, std::uint64_t no, HandlerLane& handler) {
+  constexpr Nanos kPauseAfterFailure = millis(50);
+  if (context.now() >= *handler.dials_until) {
+    handler.dials_until.reset();
+    handler.forwarded_to = {};
+    handler.retry_at = context.now() + kPauseAfterFailure.value();
+    return HandlerPhase::WaitPeer;
+  }
+  if (drops_packets(context, handler.forwarded_to)) return await_connection(context, handler);
+  return send_to_leader(context, no, handler);
+}
+
+// ---- No leader
+
+// Nothing wakes a call that has found no leader. It sleeps for an election timeout, and then looks again.
+Nanos next_look_for_leader(const Context& context, const HandlerLane& handler) {
+  if (!context.has_correction(Correction::ForwardingSleepsWithoutLeader)) return context.now();
+  const Settings& settings = context.settings();
+  const Nanos first_look =
+      std::max(handler.deadline - settings.calls.request_timeout.value(), handler.retry_at);
+  const std::int64_t without_leader = context.memory.leader_since - first_look;
+  if (without_leader <= 0) return context.now();
+  const std::int64_t nap = settings.raft.election_timeout().value();
+  const std::int64_t naps = (without_leader + nap - 1) / nap;
+  return std::min(first_look + naps * nap, handler.deadline);
+}
+
+}  // namespace
+
+HandlerPhase forward(Context& context, std::uint64_t no, HandlerLane& handler) {
+  if (context.now() >= handler.deadline) return refuse(handler, why_not_forwarded(context));
+  if (handler.dials_until) return continue_dial(context, no, handler);
+  if (is_request_open(context, handler)) {
+    handler.retry_at = std::min(context.now() + kAskAgain.value(), handler.deadline);
+    return HandlerPhase::WaitPeer;
+  }
+  if (const Nanos look = next_look_for_leader(context, handler); look > context.now()) {
+    handler.forwarded_to = {};
+    handler.retry_at = look;
+    return HandlerPhase::WaitPeer;
+  }
+  if (is_leader(context.memory)) return serve_as_new_leader(context, no, handler);
+  handler.forwarded_to = member_address(number_of(context.member, context.memory.seen_leader));
+  if (must_wait_for_connection(context, handler.forwarded_to)) return begin_dial(context, handler);
+  return send_to_leader(context, no, handler);
+}
+
 Readiness forward_readiness(const ConstContext& context, const HandlerLane& handler) {
+  if (handler.dials_until) return kReady;
   const bool has_leader = context.memory.seen_leader != NodeId(0);
   /// True if a leader is known.
   if (has_leader) return kReady;

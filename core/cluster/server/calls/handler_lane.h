@@ -108,6 +108,7 @@ struct HandlerLane {
   std::uint64_t wakes = 0;
   Address forwarded_to;  // the member to which the call was forwarded
   Nanos retry_at;
+  std::optional<Nanos> dials_until;  // while it tries to connect to `forwarded_to`
   Index awaited;  // the commit index at which CatchUp began; 0 = the call has not been there
   std::optional<DefragFrame> defrag;
   std::optional<SnapshotStream> snapshot;
@@ -130,6 +131,7 @@ struct HandlerLane {
     if (awaited != Index(0)) f("awaited", awaited);
     if (held_read) f("held_read", *held_read);
     if (client_deadline) f("client_deadline", *client_deadline);
+    if (dials_until) f("dials_until", *dials_until);
   }
   friend bool operator==(const HandlerLane&, const HandlerLane&) = default;
 };

@@ -4,6 +4,7 @@
 //   differs: a lease's remaining time can be some seconds lower in etcd, where each line of a script takes real time.
 //   from: etcd server/etcdserver/v3_server.go (LeaseGrant, LeaseTimeToLive), api/v3rpc/lease.go
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "server/calls/handler_parts.h"
@@ -55,6 +56,25 @@ rpc::LeaseLeasesResponse list_leases(const Context& context) {
   return response;
 }
 
+// etcd's handler for forwarded questions does not check who leads.
+bool answers_ttl_itself(const Context& context, const HandlerLane& handler) {
+  if (context.has_correction(Correction::TtlIsAnsweredWhereItArrives) && !handler.is_of_client())
+    return true;
+  return is_leader(context.memory);
+}
+
+// Only the primary lessor counts down. To any other, a lease never expires (etcd #12381).
+HandlerPhase answer_time_to_live(const Context& context, HandlerLane& handler,
+                                 rpc::LeaseTimeToLiveResponse response) {
+  const bool is_counting = context.memory.lessor.is_primary() || response.granted_ttl == 0;
+  if (!context.has_correction(Correction::TtlIsAnsweredWhereItArrives) || is_counting)
+    return answer(handler, rpc::LeaseResponse(std::move(response)));
+  if (context.release_does(Change::DeposedLeaderWithholdsTtl))
+    return refuse(handler, handler.is_of_client() ? Errc::LeaderChanged : Errc::NotLeader);
+  response.ttl = std::numeric_limits<std::int64_t>::max() / seconds(1).value();
+  return answer(handler, rpc::LeaseResponse(std::move(response)));
+}
+
 }  // namespace
 
 // Any member can list the leases, but only the leader knows how much time one has left.
@@ -69,11 +89,11 @@ NextPhase lease_query_call(Context& context, std::uint64_t no, HandlerLane& hand
         begin_catch_up(context, no, handler, last_handed_over(context.memory));
         return HandlerPhase::CatchUp;  // and then Admit again
       }
-      return is_leader(context.memory) ? HandlerPhase::Serve : HandlerPhase::Forward;
+      return answers_ttl_itself(context, handler) ? HandlerPhase::Serve : HandlerPhase::Forward;
 
     case HandlerPhase::Serve:  // waits while the backend commits
       if (wants_list) return answer(handler, rpc::LeaseResponse(list_leases(context)));
-      return answer(handler, rpc::LeaseResponse(time_to_live(context, *ttl)));
+      return answer_time_to_live(context, handler, time_to_live(context, *ttl));
 
     default: return shared_phase(context, no, handler);
   }

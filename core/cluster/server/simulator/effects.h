@@ -47,6 +47,10 @@ class Effects {
     return out;
   }
 
+  bool has_idle_connection(std::uint32_t caller, std::uint32_t callee) const {
+    return streams_ != nullptr && streams_->has_idle_connection(caller, callee, world_time_);
+  }
+
   // For a client's step.
   void see_endpoints(const EndpointStates& endpoints) { endpoints_ = endpoints; }
   const EndpointStates& endpoints() const { return endpoints_; }

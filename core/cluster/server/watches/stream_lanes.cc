@@ -26,6 +26,22 @@ static void arm_progress(StreamLane& lane, Nanos now) {
 
 // ---- The receive loop
 
+static bool names_token_errors(const Context& context) {
+  if (!context.has_correction(Correction::WatchRefusalsDependOnRelease)) return true;
+  if (context.release_does(Change::WatchReportsTokenErrors)) return true;
+  return false;
+}
+
+static std::string watch_refusal(const Context& context, Errc why) {
+  if (names_token_errors(context)) {
+    if (why == Errc::InvalidAuthToken)
+      return text("rpc error: code = Unauthenticated desc = {}", wire_text(why));
+    if (why == Errc::UserEmpty || why == Errc::AuthOldRevision)
+      return text("rpc error: code = InvalidArgument desc = {}", wire_text(why));
+  }
+  return text("rpc error: code = PermissionDenied desc = {}", wire_text(Errc::PermissionDenied));
+}
+
 // A watch requires read permission on its keys, which is checked only when it is created.
 static std::string permission_error(Context& context, const StreamLane& lane) {
   auth::AuthStore& auth = context.memory.auth;
@@ -34,21 +50,17 @@ static std::string permission_error(Context& context, const StreamLane& lane) {
   const auto user = lane.token.empty() ? std::optional(auth::AuthInfo{})
                                        : auth.info_of(lane.token, context.token_clock());
   /// Go on only if the auth token is valid.
-  if (!user.has_value()) {
-    return text("rpc error: code = Unauthenticated desc = {}", wire_text(Errc::InvalidAuthToken));
-  }
+  if (!user.has_value()) return watch_refusal(context, Errc::InvalidAuthToken);
+  Blob key = create->key;
+  if (context.has_correction(Correction::EmptyWatchKeyIsSmallest) && key.empty())
+    key = Blob(BytesView("\0", 1));
   BytesView range_end = create->range_end.view();
   if (!context.release_does(Change::OpenEndedWatchIsAuthorized) &&
       range_end == BytesView("\0", 1)) {
     range_end = {};
   }
-  const auto allowed = auth.may_read(*user, create->key, range_end);
-  if (allowed) return {};
-  const Errc why = allowed.error().code;
-  if (why == Errc::UserEmpty || why == Errc::AuthOldRevision) {
-    return text("rpc error: code = InvalidArgument desc = {}", wire_text(why));
-  }
-  return text("rpc error: code = PermissionDenied desc = {}", wire_text(Errc::PermissionDenied));
+  const auto allowed = auth.may_read(*user, key, range_end);
+  return allowed ? "" : watch_refusal(context, allowed.error().code);
 }
 
 // Creating a watcher reads the store's revision and joins a group in one step, for which the watch mutex must be free.

@@ -94,6 +94,7 @@ void plan_as_etcdctl(client::BeginCall& call, const sim::World& world) {
   } else if (call.each && version != EtcdctlVersion::V3_6) {
     plan.logins = Logins::Once;
   }
+  // Only saved runs use these timeouts. In a new one the client chooses (sim/client/etcdctl/command.cc).
   if (holds_alternative<rpc::LeaseRequest>(call.request)) plan.timeout = client::kSilenceLimit;
   const bool is_legacy = server::clients_lack_connections(world.config().settings.model());
   if (holds_alternative<rpc::TxnRequest>(call.request) && !is_legacy)

@@ -1,8 +1,4 @@
 // Chooses the etcdctl that goes with a cluster, and plans a call as that etcdctl would make it.
-//   differs: etcdctl sets no deadline for `txn`, `user`, `role`, `auth`, `lease list`, `lease timetolive` and
-//            `lease keep-alive --once`, and can wait for ever. The console must return, so it ends the first and the
-//            last after 16 seconds and the others after five, or after --command-timeout, with "context deadline
-//            exceeded".
 //   differs: the console's parser refuses most of the arguments that etcdctl refuses, but in its own words and with its
 //            own exit status.
 //   from: etcd etcdctl/ctlv3/command (ep_command.go, lease_command.go, member_command.go), at 3.4.23, 3.5.21 and 3.6.4

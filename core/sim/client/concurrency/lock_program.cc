@@ -58,6 +58,8 @@ void find_owner(ProgramApi& api, LockHold& work) {
 
 void resign(ProgramApi& api, LockHold& work) {
   work.phase = HoldPhase::Resign;
+  if (work.kind == LockHold::Kind::Election && !api.context().approximates_etcdctl())
+    return api.ask(resign_from(work.key, work.revision));
   api.ask(rpc::DeleteRangeRequest{.key = work.key, .range_end = {}});
 }
 
@@ -121,10 +123,19 @@ void held(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
   if (api.program().has_lost_session && !work.ignores_expiry) lose_session(api, work);
 }
 
-// The contender's turn has come, but its key has expired while it waited.
+// `etcdctl elect` reads its key only to print it. It prints nothing, and takes itself for the leader.
+void lead_without_key(ProgramApi& api, LockHold& work) {
+  work.phase = HoldPhase::Held;
+  if (api.program().has_lost_session) lose_session(api, work);
+}
+
+// The contender's turn has come, but its key has expired or been deleted while it waited.
 void found_no_key(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
-  if (!api.program().style.as_etcdctl || work.kind == LockHold::Kind::Election)
-    return lose_session(api, work);
+  if (!api.program().style.as_etcdctl) return lose_session(api, work);
+  if (work.kind == LockHold::Kind::Election) {
+    if (api.context().approximates_etcdctl()) return lose_session(api, work);
+    return lead_without_key(api, work);
+  }
   const std::string error = missing_key_error(api.program(), work);
   if (error.empty()) return held(api, work, header);
   work.phase = HoldPhase::Over;

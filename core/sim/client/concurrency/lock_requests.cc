@@ -51,4 +51,15 @@ rpc::TxnRequest stand_for(const Blob& name, const Blob& key, const Blob& value, 
   return txn;
 }
 
+rpc::TxnRequest resign_from(const Blob& key, std::int64_t revision) {
+  rpc::Compare is_own;
+  is_own.target = rpc::CompareTarget::Create;
+  is_own.key = key;
+  is_own.number = revision;
+  rpc::TxnRequest txn;
+  txn.compare = {is_own};
+  txn.success = {{.request = rpc::DeleteRangeRequest{.key = key, .range_end = {}}}};
+  return txn;
+}
+
 }  // namespace orrery::client

@@ -41,6 +41,18 @@ void await_leader(ProgramApi& api, Observe& work, std::int64_t from) {
   work.watch = api.watch(std::move(request));
 }
 
+// clientv3 closes an observer's channel at the first error, and does not say which it was.
+void lose_observer(ProgramApi& api) {
+  api.fail_with("elect: observer lost");
+}
+
+void session_granted(ProgramApi& api, Observe& work, const Call& grant) {
+  const auto& response = get<rpc::LeaseResponse>(grant.answer->response);
+  if (!api.context().approximates_etcdctl())
+    api.keep_alive(get<rpc::LeaseGrantResponse>(response).id, &grant);
+  find_leader(api, work);
+}
+
 }  // namespace
 
 void start(ProgramApi& api, Observe& work) {
@@ -51,8 +63,14 @@ void start(ProgramApi& api, Observe& work) {
 
 void answered(ProgramApi& api, Observe& work, const PendingInput& notice) {
   if (notice.call != api.program().asked || work.phase != ObservePhase::Find) return;
-  if (notice.answer.error) return api.fail_with(notice.answer.error->detail);
-  if (holds_alternative<rpc::LeaseResponse>(notice.answer.response)) return find_leader(api, work);
+  const Call& call = api.call(notice.call);
+  const bool is_grant = holds_alternative<rpc::LeaseRequest>(call.request);
+  if (notice.answer.error) {
+    const bool hides_error =
+        !is_grant && api.program().style.as_etcdctl && !api.context().approximates_etcdctl();
+    return hides_error ? lose_observer(api) : api.fail_with(notice.answer.error->detail);
+  }
+  if (is_grant) return session_granted(api, work, call);
   const auto& found = get<rpc::RangeResponse>(notice.answer.response);
   if (found.kvs.empty()) return await_leader(api, work, found.header.revision);
   show(api, found.header, found.kvs.front());
@@ -61,7 +79,12 @@ void answered(ProgramApi& api, Observe& work, const PendingInput& notice) {
 
 void on_notification(ProgramApi& api, Observe& work, const PendingInput& notice) {
   if (notice.watch != work.watch) return;
-  if (notice.response.canceled) return find_leader(api, work);
+  if (notice.response.canceled) {
+    if (api.context().approximates_etcdctl()) return find_leader(api, work);
+    // The response to its own cancel request comes while it is looking for the next leader.
+    if (work.phase != ObservePhase::Find) lose_observer(api);
+    return;
+  }
   for (const mvccpb::Event& event : notice.response.events) {
     const bool is_put = event.type == mvccpb::EventType::Put;
     if (work.phase == ObservePhase::AwaitLeader && is_put) {

@@ -24,6 +24,17 @@ bool completes_handshake(const Process& process, MemberReach reach) {
          (reach == MemberReach::Mute && !process.avoids_silent_members);
 }
 
+bool loses_packets(MemberReach reach) {
+  return reach == MemberReach::Unreachable || reach == MemberReach::Mute;
+}
+
+// Even a paused member's kernel acknowledges what arrives. `was` is the member's reach until now.
+void take_acknowledgments(const ClientContext& context, Connection& connection, MemberReach was) {
+  std::optional<Nanos>& since = connection.unacknowledged_since;
+  if (!since || (loses_packets(was) && loses_packets(connection.reach))) return;
+  if (context.now() >= *since + context.settings().network.call_latency.value()) since.reset();
+}
+
 void update(const ClientContext& context, const Process& process, Connection& connection) {
   // The client looks whenever a member's reach changes, so the dials since its last look have found what it saw then.
   while (connection.state == ConnectionState::Backoff && connection.dials_at <= context.now()) {
@@ -33,11 +44,13 @@ void update(const ClientContext& context, const Process& process, Connection& co
       connection.state = ConnectionState::Connecting;
     }
   }
-  connection.reach = context.network.of(connection.member);
+  const MemberReach was = std::exchange(connection.reach, context.network.of(connection.member));
+  take_acknowledgments(context, connection, was);
   if (connection.state == ConnectionState::Connecting &&
       completes_handshake(process, connection.reach)) {
     connection.state = ConnectionState::Ready;
     connection.backoff = {};
+    connection.unacknowledged_since.reset();
     connection.last_read = context.now();
   }
 }
@@ -110,6 +123,25 @@ Nanos last_sign_of_life(const Connection& connection, Nanos now) {
   return now - (now - connection.last_read) % kPingInterval.value();
 }
 
+// gRPC sets TCP_USER_TIMEOUT on a connection that it pings.
+std::optional<Nanos> user_timeout(const Connection& connection) {
+  if (!connection.unacknowledged_since || !loses_packets(connection.reach)) return std::nullopt;
+  return *connection.unacknowledged_since + kKeepAliveTimeout.value();
+}
+
+// A closed connection retransmits nothing, so the requests that the network has dropped never arrive.
+void discard_unsent(ClientContext& context, const Process& process, std::uint32_t member) {
+  if (server::clients_ignore_acknowledgments(context.settings().model())) return;
+  for (const std::uint64_t call : process.calls)
+    context.client.pending_work.unsent.emplace_back(member, call);
+}
+
+// When the kernel or gRPC closes the connection, whichever gives up first.
+std::optional<Nanos> end_of_patience(const Connection& connection) {
+  if (!connection.closes_at) return std::nullopt;
+  return std::min(*connection.closes_at, user_timeout(connection).value_or(*connection.closes_at));
+}
+
 }  // namespace
 
 Nanos next_backoff(Nanos last) {
@@ -132,6 +164,7 @@ Process process_for(const ClientContext& context, std::uint32_t via,
 
 std::uint64_t start_process(ClientContext& context, Process process) {
   for (const std::uint32_t member : process.endpoints) connection_to(context, process, member);
+  context.client.hashes_all = context.hashes_all();
   const std::uint64_t number = context.client.next_process++;
   context.client.processes.put(number, std::move(process));
   return number;
@@ -203,6 +236,14 @@ void note_read(ClientContext& context, std::uint64_t process, std::uint32_t memb
   connection.closes_at.reset();
 }
 
+void note_write(ClientContext& context, std::uint64_t process, std::uint32_t member) {
+  if (server::clients_ignore_acknowledgments(context.settings().model())) return;
+  if (!context.client.processes.contains(process)) return;
+  Connection& connection = connection_to(context, context.process(process), member);
+  if (connection.state == ConnectionState::Ready && !connection.unacknowledged_since)
+    connection.unacknowledged_since = context.now();
+}
+
 Setback note_reset(ClientContext& context, Process& process, std::uint32_t member) {
   const auto found = std::ranges::find(process.connections, member, &Connection::member);
   if (found == process.connections.end()) return {Setback::Kind::Refused, member};
@@ -225,24 +266,29 @@ void schedule_pings(ClientContext& context, std::uint64_t number) {
     }
     if (!connection.closes_at)
       connection.closes_at = last_sign_of_life(connection, context.now()) + kSilenceLimit.value();
-    first = std::min(first.value_or(*connection.closes_at), *connection.closes_at);
+    const Nanos end = *end_of_patience(connection);
+    first = std::min(first.value_or(end), end);
   }
   context.set_timer({TimerId::Kind::Ping, number}, first);
 }
 
-std::vector<std::uint32_t> close_silent_connections(ClientContext& context, std::uint64_t number) {
+std::vector<Setback> close_silent_connections(ClientContext& context, std::uint64_t number) {
   Process& process = context.process(number);
-  std::vector<std::uint32_t> closed;
+  std::vector<Setback> closed;
   for (Connection& connection : process.connections) {
-    if (!connection.closes_at || *connection.closes_at > context.now()) continue;
+    const std::optional<Nanos> end = end_of_patience(connection);
+    if (!end || *end > context.now()) continue;
+    const bool is_ping = end == connection.closes_at;
+    closed.push_back({is_ping ? Setback::Kind::PingTimedOut : Setback::Kind::NotAcknowledged,
+                      connection.member});
+    if (loses_packets(connection.reach)) discard_unsent(context, process, connection.member);
     connection.state = ConnectionState::Connecting;
     connection.closes_at.reset();
-    closed.push_back(connection.member);
     context.decide({.kind = ClientDecision::Kind::ClosedConnection,
                     .about = {.call = process.calls.empty() ? 0 : process.calls.front(),
                               .watch = process.watches.empty() ? 0 : process.watches.front(),
                               .program = process.program},
-                    .reason = {Setback::Kind::PingTimedOut, connection.member}});
+                    .reason = closed.back()});
   }
   return closed;
 }

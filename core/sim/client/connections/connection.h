@@ -8,7 +8,7 @@
 //   +------------+ ----------------------> +-------+
 //   | Connecting |                         | Ready |
 //   +------------+ <---------------------- +-------+
-//      |     ^        a ping times out         |
+//      |     ^        a ping or TCP times out  |
 //      |     | its time is up                  | the member's process ends, and
 //      |   +---------+                         | the next dial is refused
 //      +-> | Backoff | <-----------------------+
@@ -19,7 +19,9 @@
 // 9.3 s, and do not find it until 15.8 s.
 //
 // A member that is paused or cut off refuses nothing and closes nothing. A new connection to it stays in Connecting,
-// so requests avoid it. But one that is already Ready stays so, and keeps getting requests until a ping times out.
+// so requests avoid it. But one that is already Ready stays so, and keeps getting requests until a ping times out, 16 s
+// after the last sign of life. A cut can show sooner. If TCP gets no acknowledgment for something that the client has
+// written, the kernel closes the connection 6 s later. That never happens with a paused member, whose kernel still runs.
 //
 // The simulated network has no messages for handshakes and pings. The client looks up their outcome (MemberReach, in
 // process.h), and so needs no step for a dial that nothing is waiting for. A request that has to wait for a closed port
@@ -31,7 +33,7 @@
 //   differs: gRPC varies each wait between two dials, except the first, by up to 20 %, and starts over after 20 s
 //            without a handshake. Orrery's client does neither.
 //   from: grpc-go clientconn.go (addrConn), internal/backoff, balancer/roundrobin, internal/transport/http2_client.go
-//         (keepalive); etcd client/v3/options.go (WaitForReady)
+//         (keepalive, SetTCPUserTimeout); etcd client/v3/options.go (WaitForReady)
 #pragma once
 
 #include <cstdint>
@@ -79,11 +81,13 @@ bool is_ready(ClientContext& context, std::uint64_t process, std::uint32_t membe
 void update_connections(ClientContext& context, Process& process);
 // A message for the process has arrived, which postpones its next ping.
 void note_read(ClientContext& context, std::uint64_t process, std::uint32_t member);
+// The process has sent something, for which TCP expects an acknowledgment.
+void note_write(ClientContext& context, std::uint64_t process, std::uint32_t member);
 // The member's end of the connection is gone. Returns what that means to a request that was sent on it.
 Setback note_reset(ClientContext& context, Process& process, std::uint32_t member);
-// Sets the process's timer to the moment when the first of its unanswered pings times out.
+// Sets the process's timer to the moment when it gives up the first of its silent connections.
 void schedule_pings(ClientContext& context, std::uint64_t number);
-// Closes the connections whose ping has timed out, and returns their members.
-std::vector<std::uint32_t> close_silent_connections(ClientContext& context, std::uint64_t number);
+// Closes the connections whose time is up, and returns why.
+std::vector<Setback> close_silent_connections(ClientContext& context, std::uint64_t number);
 
 }  // namespace orrery::client

@@ -12,8 +12,7 @@ namespace orrery::client {
 struct Login {
   std::string name;
   std::string password;
-  // The client keeps its token from one command to the next, as a program that uses clientv3 does. It follows from the
-  // command's text, and so is not in digests.
+  // The client keeps its token from one command to the next, as a program that uses clientv3 does.
   bool keeps_token = false;
 
   ORRERY_FIELDS(name, password);

@@ -39,6 +39,12 @@ class Reachability {
   std::array<MemberReach, 64> members_{};
 };
 
+// etcdctl pings a connection on which it has read nothing for 10 s. It asks for 2 s, but gRPC allows no less.
+inline constexpr Nanos kPingInterval = seconds(10);
+// --keepalive-timeout: how long gRPC waits for the answer to a ping, and the kernel for an acknowledgment.
+inline constexpr Nanos kKeepAliveTimeout = seconds(6);
+inline constexpr Nanos kSilenceLimit = kPingInterval + kKeepAliveTimeout.value();
+
 struct Connection {
   enum class State : std::uint8_t { Connecting, Ready, Backoff };
   std::uint32_t member = 0;
@@ -49,8 +55,15 @@ struct Connection {
   Nanos last_read = {};                      // in Ready
   // In Ready, while the member is silent: when the next ping will have timed out.
   std::optional<Nanos> closes_at = {};
+  // In Ready: when the oldest bytes were written that the member's kernel has not acknowledged.
+  std::optional<Nanos> unacknowledged_since = {};
 
-  ORRERY_FIELDS(member, state, reach, backoff, dials_at, last_read, closes_at);
+  template <class F>
+  void fields(F&& f) const {
+    f("member", member), f("state", state), f("reach", reach), f("backoff", backoff);
+    f("dials_at", dials_at), f("last_read", last_read), f("closes_at", closes_at);
+    if (unacknowledged_since) f("unacknowledged_since", *unacknowledged_since);
+  }
   friend bool operator==(const Connection&, const Connection&) = default;
 };
 

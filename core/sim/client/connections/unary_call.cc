@@ -16,7 +16,8 @@ using server::CallAnswer;
 
 // ---- Deadlines
 
-// A new client logs in while it is being made, within its dial timeout. The request has a timeout of its own.
+// A new client logs in while it is being made, within its dial timeout. The request's timeout may be running
+// already, but cannot interrupt that.
 void set_deadline(const ClientContext& context, Call& call) {
   constexpr Nanos kDialTimeout = seconds(2);
   constexpr Nanos kNever{std::int64_t{1} << 62};
@@ -24,7 +25,8 @@ void set_deadline(const ClientContext& context, Call& call) {
   if (call.plan.timeout != Nanos(0)) timeout = call.plan.timeout;
   if (call.auth.is_first) timeout = kDialTimeout;
   call.has_deadline = call.auth.is_first || !call.plan.waits_forever;
-  call.deadline = call.has_deadline ? context.now() + timeout.value() : kNever;
+  const Nanos start = call.plan.timeout_covers_login ? call.invoked : context.now();
+  call.deadline = call.has_deadline ? start + timeout.value() : kNever;
 }
 
 // ---- Logging in
@@ -50,6 +52,9 @@ void on_login_response(ClientContext& context, std::uint64_t number, const CallA
   take_token(context, call, answer);
   return_to_own_endpoint(call);
   if (std::exchange(call.auth.is_first, false)) restart_deadline(context, number);
+  // The login may have used up the request's time.
+  if (call.plan.timeout_covers_login && call.deadline <= context.now())
+    return finish(context, number, {number, deadline_exceeded(context), {}});
   if (!only_logs_in(call)) return send_call(context, number);
   if (call.watches_on != 0) watch_logged_in(context, call);
   finish(context, number, {.call = number, .error = {}, .response = answer.response});
@@ -117,6 +122,7 @@ std::uint64_t open_call(ClientContext& context, Call call) {
   }
   const std::uint64_t number = context.client.next_call++;
   context.process(call.process).calls.push_back(number);
+  call.hashes_all = context.hashes_all();
   call.invoked = call.asked = context.now();
   set_deadline(context, call);
   context.client.calls.put(number, std::move(call));
@@ -144,6 +150,7 @@ void send_call(ClientContext& context, std::uint64_t number) {
   server::CallRequest request = request_message(call, number);
   if (call.has_deadline && (call.plan.has_chosen_timeout || call.is_connecting))
     request.timeout = Nanos(call.deadline - context.now());
+  note_write(context, call.process, member);
   context.send(member, std::move(request));
 }
 

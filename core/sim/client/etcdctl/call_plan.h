@@ -1,5 +1,4 @@
-// CallPlan says what etcdctl does around the request of a call: how it finds its endpoints, and when it logs in. The
-// plan follows from the command's text and the cluster's release, so it is not part of the digest.
+// CallPlan says what etcdctl does around the request of a call: how it finds its endpoints, and when it logs in.
 //   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, move_leader_command.go)
 #pragma once
 
@@ -7,15 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "base/field_reflection.h"
 #include "base/strong_types.h"
 
 namespace orrery::client {
-
-// etcdctl pings a connection on which it has read nothing for 10 s. It asks for 2 s, but gRPC allows no less.
-inline constexpr Nanos kPingInterval = seconds(10);
-// It closes the connection if --keepalive-timeout passes without an answer. This also bounds the typed commands for
-// which etcdctl sets no deadline.
-inline constexpr Nanos kSilenceLimit = kPingInterval + seconds(6).value();
 
 struct CallPlan {
   // For a call that goes to each endpoint.
@@ -28,16 +22,19 @@ struct CallPlan {
   // If not empty, the call first asks one of these for the member list, and then goes to each member (--cluster).
   std::vector<std::uint32_t> lists_members_at = {};
   std::vector<std::string> client_urls = {};  // n1's first, to recognize the listed members
-  bool finds_leader = false;        // the call first asks its endpoints in turn whether they lead
-  bool checks_alarms = false;       // an endpoint that answers is also asked for its alarms
-  Nanos timeout = {};               // 0 = the default of --command-timeout
-  bool has_chosen_timeout = false;  // `timeout` comes from --command-timeout
-  bool waits_forever = false;       // its request has no deadline
-  bool is_stream = false;           // so an error that the member sends is final
+  bool finds_leader = false;          // the call first asks its endpoints in turn whether they lead
+  bool checks_alarms = false;         // an endpoint that answers is also asked for its alarms
+  Nanos timeout = {};                 // 0 = the default of --command-timeout
+  bool has_chosen_timeout = false;    // `timeout` comes from --command-timeout
+  bool waits_forever = false;         // its request has no deadline
+  bool timeout_covers_login = false;  // the clock starts before the client is made
+  bool is_stream = false;             // so an error that the member sends is final
 
   // etcdctl lists the members with a client of its own, which logs in only if a member asks for that.
   bool logs_in_on_demand() const { return !lists_members_at.empty(); }
 
+  ORRERY_FIELDS(logins, lists_members_at, client_urls, finds_leader, checks_alarms, timeout,
+                has_chosen_timeout, waits_forever, timeout_covers_login, is_stream);
   friend bool operator==(const CallPlan&, const CallPlan&) = default;
 };
 

@@ -1,5 +1,6 @@
 #include "sim/client/etcdctl/command.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/client/client.h"
@@ -14,9 +15,46 @@ bool is_request_of(const Call& call) {
   return get_if<Request>(get_if<Service>(&call.request)) != nullptr;
 }
 
-}  // namespace
+// ---- Which command has which deadline. It is the same from 3.4 to 3.7.
 
-void Client::begin(ClientContext& context, const BeginCall& command) {
+bool is_about_users_or_roles(const Call& call) {
+  return holds_alternative<rpc::AuthRequest>(call.request) &&
+         !is_request_of<rpc::AuthEnableRequest, rpc::AuthRequest>(call) &&
+         !is_request_of<rpc::AuthDisableRequest, rpc::AuthRequest>(call) &&
+         !is_request_of<rpc::AuthStatusRequest, rpc::AuthRequest>(call) &&
+         !is_request_of<rpc::AuthenticateRequest, rpc::AuthRequest>(call);
+}
+
+// These ignore --command-timeout, except that `snapshot save` obeys it if it is given.
+bool has_no_timeout(const Call& call) {
+  if (is_request_of<rpc::SnapshotRequest, rpc::MaintenanceRequest>(call))
+    return !call.plan.has_chosen_timeout;
+  if (holds_alternative<rpc::TxnRequest>(call.request)) return call.style.as_etcdctl;
+  return call.plan.is_stream || is_about_users_or_roles(call) ||
+         is_request_of<rpc::LeaseTimeToLiveRequest, rpc::LeaseRequest>(call) ||
+         is_request_of<rpc::LeaseLeasesRequest, rpc::LeaseRequest>(call);
+}
+
+// Most commands start their clock first, and then make their client, which logs in.
+bool makes_client_first(const Call& call) {
+  return call.each || holds_alternative<rpc::CompactionRequest>(call.request) ||
+         is_request_of<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(call);
+}
+
+// The console has to return, so a command without a timeout gets as long as it takes to notice a dead connection.
+void choose_deadline(Call& call) {
+  CallPlan& plan = call.plan;
+  if (!plan.has_chosen_timeout) plan.timeout = {};
+  // A client that keeps its token is a program, and has a timeout for each of its calls.
+  if (call.login.keeps_token) return;
+  if (has_no_timeout(call)) {
+    plan.timeout = std::max(plan.timeout, kSilenceLimit);
+  } else {
+    plan.timeout_covers_login = !call.login.name.empty() && !makes_client_first(call);
+  }
+}
+
+Call call_for(const BeginCall& command, const server::Settings& settings) {
   Call call;
   call.line = command.line;
   call.request = command.request;
@@ -26,14 +64,27 @@ void Client::begin(ClientContext& context, const BeginCall& command) {
   call.via = command.via;
   if (!call.fixed_via) call.via = call.endpoints.empty() ? 1 : call.endpoints.front();
   call.login = command.login;
-  call.auth.token = kept_token(context, command.login);
   call.style = command.style;
   call.plan = command.plan;
   call.plan.is_stream =
       call.style.as_etcdctl && is_request_of<rpc::LeaseKeepAliveRequest, rpc::LeaseRequest>(call);
+  if (!server::clients_approximate_etcdctl(settings.model())) choose_deadline(call);
+  return call;
+}
+
+}  // namespace
+
+void Client::begin(ClientContext& context, const BeginCall& command) {
+  Call call = call_for(command, context.settings());
+  call.auth.token = kept_token(context, command.login);
   plan_first_request(call);
   call.auth.is_first = call.auth.is_pending && !call.login.keeps_token;
   context.library.open_call(context, std::move(call));
+}
+
+Nanos timeout_of(const BeginCall& command, const server::Settings& settings) {
+  const Nanos own = call_for(command, settings).plan.timeout;
+  return own != Nanos(0) ? own : settings.calls.client_timeout;
 }
 
 // A plain command that reports on each endpoint names one that is down at once. etcdctl would wait for its deadline.

@@ -197,19 +197,26 @@ struct Program {
   std::optional<Nanos> retry_at;         // when to retry the request or start the next operation
   Sequence<PendingInput> inbox;
   Sequence<ProgramLine> lines;
-  // The rest follows from `line` and from the program's calls, and so is not in digests.
-  PrintStyle style;
+  PrintStyle style;                      // it follows from `line`
   std::vector<std::uint32_t> endpoints;  // those that it may use; empty = all
   std::uint64_t process = 0;
   std::optional<Nanos> session_ends;  // only for the simple client
   bool has_lost_session = false;      // etcdctl does not notice that while it waits for a lock
   std::string wait_error;             // why it gave up waiting for a lock, if it did
+  bool hashes_all = false;            // not state: see digests_omit_client_progress()
 
   // Whether it has made its client with a DialTimeout, as etcdctl does.
   bool has_dial_timeout() const { return style.as_etcdctl; }
 
-  ORRERY_FIELDS(line, name, via, login, token, work, paused, over, stopping, status, asked,
-                question, retry_at, inbox, lines);
+  template <class F>
+  void fields(F&& f) const {
+    f("line", line), f("name", name), f("via", via), f("login", login), f("token", token);
+    f("work", work), f("paused", paused), f("over", over), f("stopping", stopping);
+    f("status", status), f("asked", asked), f("question", question), f("retry_at", retry_at);
+    f("inbox", inbox), f("lines", lines);
+    if (!hashes_all) return;
+    f("endpoints", endpoints), f("process", process), f("has_lost_session", has_lost_session);
+  }
   friend bool operator==(const Program&, const Program&) = default;
 };
 

@@ -105,7 +105,8 @@ void Client::begin(ClientContext& context, const BeginProgram& command) {
 }
 
 std::uint64_t start_program_process(ClientContext& context, std::uint64_t number) {
-  const Program& program = context.program(number);
+  Program& program = context.program(number);
+  program.hashes_all = context.hashes_all();
   Process process = process_for(context, program.via, program.endpoints);
   process.program = number;
   // A lease is at stake, so these use every member that they know, and look after their connections.

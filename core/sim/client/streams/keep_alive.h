@@ -17,6 +17,7 @@
 //   crashes              The stream ends. At 4.5 s the client opens one at n2, and the lease lives.
 //   loses its peers      The stream requires a leader, so n1 ends it about 4 s later. The lease lives.
 //   is paused            The stream stays open until a ping times out at 19.5 s. The client gives up at 14 s.
+//   is cut off from it   TCP gives up on the renewal of 7 s at 13 s. The next one, at 13.5 s, may come too late.
 //
 // Giving up is the client's own decision, by its own clock. The lease may have expired earlier, or may still live
 // because a new leader has restarted its time. That is why a lock's holder needs a fencing token.

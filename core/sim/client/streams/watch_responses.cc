@@ -152,6 +152,26 @@ std::vector<std::uint64_t> live_watches(const ClientContext& context, std::uint3
   return out;
 }
 
+// A few releases of clientv3 take a refused token as a reason for a new stream, which gets a new token (etcd #12385).
+std::optional<Errc> refusal_to_retry(const ClientContext& context,
+                                     const rpc::WatchResponse& response) {
+  if (!response.created || !response.canceled || context.approximates_etcdctl() ||
+      !context.release_does(switches::Change::ClientReopensWatchForToken) ||
+      context.release_does(switches::Change::ClientAcceptsWatchRefusal))
+    return std::nullopt;
+  for (const Errc why : {Errc::InvalidAuthToken, Errc::AuthOldRevision}) {
+    if (response.cancel_reason.ends_with(wire_text(why))) return why;
+  }
+  return std::nullopt;
+}
+
+void reopen_with_new_token(ClientContext& context, std::uint32_t from, std::uint64_t stream,
+                           Errc why) {
+  context.send(from, server::CallReset{.number = stream, .is_watch = true});
+  resume_watches(context, live_watches(context, from, stream),
+                 {Setback::Kind::ErrorResponse, from, fail(why).value()});
+}
+
 }  // namespace
 
 void refused_by_learner(ClientContext& context, std::uint32_t from, std::uint64_t stream) {
@@ -168,6 +188,8 @@ void Client::on(ClientContext& context, std::uint32_t from, const server::WatchA
   }
   if (has_status(response, Errc::NotForLearner))
     return context.library.refused_by_learner(context, from, answer.stream);
+  if (const std::optional<Errc> why = refusal_to_retry(context, response))
+    return reopen_with_new_token(context, from, answer.stream, *why);
   const std::uint64_t number = watch_for(context, from, answer);
   if (number == 0) return on(context, from, server::DataFrame{answer.stream, answer.bytes});
   Watch& watch = context.watch(number);

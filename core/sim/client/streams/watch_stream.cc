@@ -29,6 +29,7 @@ void send_watch_call(ClientContext& context, const Watch& watch, server::WatchCa
   ++traffic.requests;
   traffic.bytes_sent +=
       server::kFrameHead + server::kMessageHead + rpc::encode(call.request).size();
+  note_write(context, watch.process, watch.via);
   context.send(watch.via, std::move(call));
 }
 
@@ -109,6 +110,7 @@ std::uint64_t add_watch(ClientContext& context, Watch watch) {
 
 void start_watch(ClientContext& context, std::uint64_t number) {
   Watch& watch = context.watch(number);
+  watch.hashes_all = context.hashes_all();
   if (!context.client.processes.contains(watch.process)) {
     Process process = process_for(context, watch.fixed_via ? watch.via : 0, watch.endpoints);
     // Requiring a leader is the mark of etcdctl's watches, and of other careful ones.

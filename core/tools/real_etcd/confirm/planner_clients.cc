@@ -10,6 +10,7 @@
 #include "real_etcd/mirror/nested_message.h"
 #include "script/console/client_submission.h"
 #include "server/membership/membership.h"
+#include "sim/client/etcdctl/command.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::cli {
@@ -152,8 +153,7 @@ Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_
       .command = begin,
       .members = begin.each ? begin.endpoints : std::vector{std::max(begin.via, 1U)},
       .is_background = is_background,
-      .timeout = begin.plan.has_chosen_timeout ? begin.plan.timeout
-                                               : world().config().settings.calls.client_timeout,
+      .timeout = client::timeout_of(begin, world().config().settings),
       .route = route_of(begin, client_id)});
   return play();
 }

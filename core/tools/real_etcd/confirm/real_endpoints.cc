@@ -9,7 +9,6 @@
 #include "real_etcd/confirm/processes.h"
 #include "serve/transport/sockets.h"
 #include "sim/client/connections/connection.h"
-#include "sim/client/etcdctl/call_plan.h"
 
 namespace orrery::cli {
 namespace {

@@ -142,6 +142,11 @@ Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
   sim::Restart start{.member = *no, .force_new_cluster = arguments.is_on("--force-new-cluster")};
   const bool drops_bugs = arguments.has("--as") && !has_earlier_meaning(world.config());
   if (drops_bugs && !world.member(*no).plan().bugs.empty()) start.bugs = server::BugSet{};
+  if (arguments.text("--initial-cluster-state") == "existing" && sim::is_wiped(world.member(*no))) {
+    return with_start_flags(sim::Join{.member = *no, .bugs = start.bugs},
+                            world.member(*no).plan().release(), world.config().settings.model(),
+                            arguments);
+  }
   return with_start_flags(start, world.member(*no).plan().release(),
                           world.config().settings.model(), arguments);
 }
@@ -381,6 +386,9 @@ constexpr std::array kCrashFlags{
 constexpr std::array kRestartFlags = with_member_flags(std::array{
     FlagRow{"force-new-cluster", '\0', "", "",
             "start as a one-member cluster, keeping the data and removing all other members"},
+    FlagRow{"initial-cluster-state", '\0', "", "new existing",
+            "with `existing`, a member whose disk is empty asks its peers for the cluster, as "
+            "`join` does. A member that has data ignores it"},
 });
 
 constexpr std::array kJoinFlags = with_member_flags(std::array<FlagRow, 0>{});

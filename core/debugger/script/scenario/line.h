@@ -20,7 +20,7 @@ struct UserLine {
     WaitingFault,
     Wait,
     Check,
-    // -- auxiliary
+    // -- asides
     Invariant,  // `always`, or the `forget` that ends it
     Mark,
     Look,  // `print`, and in a script also `show` and its like

@@ -44,11 +44,11 @@ std::vector<std::string> labels_of(const UserLines& lines) {
   std::vector<std::string> out;
   out.reserve(lines.size());
   std::size_t number = 0;
-  std::size_t auxiliary = 0;
+  std::size_t asides = 0;
   for (const UserLine& line : lines) {
-    auxiliary = line.is_aside() ? auxiliary + 1 : 0;
-    if (auxiliary == 0) ++number;
-    out.push_back(std::to_string(number) + letters_for(auxiliary));
+    asides = line.is_aside() ? asides + 1 : 0;
+    if (asides == 0) ++number;
+    out.push_back(std::to_string(number) + letters_for(asides));
   }
   return out;
 }

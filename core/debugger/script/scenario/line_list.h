@@ -1,4 +1,4 @@
-// Works on a whole list of lines: labels them for the user, finds them, and keeps their auxiliary in place.
+// Works on a whole list of lines: labels them for the user, finds them, and keeps their asides in place.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +18,7 @@ std::optional<std::size_t> index_of(const UserLines& lines, std::uint64_t id);
 const UserLine& cluster_in(const UserLines& lines);
 // What a search needs. A line's index there is its number minus one.
 UserLines without_asides(UserLines lines);
-// Puts the auxiliary of `source` back into `lines`, each below the line that it followed.
+// Puts the asides of `source` back into `lines`, each below the line that it followed.
 UserLines with_asides(UserLines lines, const UserLines& source);
 // Adds the lines of `source` whose ID is at least `first_id`. Those at its end stay at the end.
 UserLines with_newer_lines(UserLines lines, const UserLines& source, std::uint64_t first_id);

@@ -44,7 +44,7 @@ def settled_copy(orrery: str, student: Student, home: Path, scratch: Path) -> Pa
     if home.is_dir():
         shutil.copytree(home, copy, ignore=special_files)
         portfolio = Portfolio(copy)
-        portfolio.settle(portfolio.unsettled(), [orrery], student.record_id())
+        portfolio.settle(portfolio.unsettled(), [orrery], student)
     return copy
 
 

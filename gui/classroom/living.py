@@ -93,7 +93,7 @@ class Living(Classroom):
 
     async def home(self, student: Student) -> Path:
         portfolio = self.portfolio(student)
-        await asyncio.to_thread(portfolio.settle, portfolio.unsettled(), self.results.orrery, student.record_id())
+        await asyncio.to_thread(portfolio.settle, portfolio.unsettled(), self.results.orrery, student)
         return portfolio.home
 
     async def let_go(self, student: Student) -> None:
@@ -153,7 +153,7 @@ class Living(Classroom):
         """All that a page needs to go on, even if this server then goes away."""
         student = self.owner(request)
         versions = self.portfolio(student).versions
-        who = {"owner": student.owner, "id": student.record_id(), "shown": self.notebook(student).shown}
+        who = {"owner": student.owner, "id": self.portfolio(student).id_of(student), "shown": self.notebook(student).shown}
         code = {"functions": functions(), "languages": languages(), "best": read_json(self.roster.home(student) / FUNCTIONS)}
         work = {"work": versions.since(None, set()), "since": versions.mark}
         return web.json_response({**who, **code, **work, "site": self._fingerprint, "visit": self._visit_for(student)})

@@ -14,10 +14,10 @@ from typing import Any
 from bounded_json import parse_json
 from checks import function_of, write_code
 from earlier_release import earlier_versions, mend_record
-from journal import Journal
+from journal import Journal, attempts_in
 from kept import RECORD, encoded, read_json, write_whole
 from members import PROGRAM
-from roster import Trouble
+from roster import Student, Trouble
 from versions import FROM_FILE, Version, Versions, stored_version, version_in
 
 SETTLED = "settled.json"  # the versions that the grader's files already have
@@ -55,6 +55,12 @@ class Portfolio:
         if read_json(home / SETTLED).get("changed") != self._record_changed():
             self._keep_all(by_lab(read_json(home / RECORD)))
         self._keep_all(earlier_versions(home, self.versions))
+
+    def id_of(self, student: Student) -> str:
+        """An attempt of the first format does not name its variant, which the record's ID selects. So that ID must stay."""
+        record = read_json(self.home / RECORD)
+        has_first_format = any("worlds" not in one for _, one in attempts_in(record))
+        return str(record["student"]) if has_first_format and record.get("student") else student.record_id()
 
     def _record_changed(self) -> int | None:
         return (self.home / RECORD).stat().st_mtime_ns if (self.home / RECORD).is_file() else None
@@ -100,9 +106,10 @@ class Portfolio:
         code = {one.name if one.kind == "function" else PROGRAM: one for one in by_time}
         return [*self.versions.current("record"), *code.values()]
 
-    def settle(self, versions: list[Version], orrery: list[str], student: str) -> None:
+    def settle(self, versions: list[Version], orrery: list[str], owner: Student) -> None:
         """Brings the grader's files up to date. It may run in a thread of its own."""
         with self._settling:
+            student = self.id_of(owner)
             before = read_json(self.home / SETTLED)
             is_valid = before.get("student") == student and before.get("changed") == self._record_changed()
             new = [one for one in versions if not is_valid or one.key not in before.get("keys", [])]

@@ -66,7 +66,7 @@ class BugGallery {
     const { page } = this;
     if (!at('texts')) return page.showStart('story', name);
     await page.router?.update();
-    await page.documents.keep();
+    await page.documents.drafts.keep();
     return location.assign(`bugs/${name}.html`);
   }
 

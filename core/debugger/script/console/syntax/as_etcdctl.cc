@@ -1,8 +1,8 @@
 #include "script/console/syntax/as_etcdctl.h"
 
+#include "compat/legacy/legacy_model.h"
 #include "script/console/runs/earlier_meaning.h"
 #include "script/console/syntax/command_table.h"
-#include "sim/client/old_client.h"
 
 namespace orrery::script {
 
@@ -38,7 +38,7 @@ PlainCommand with_implied_flags(PlainCommand command, std::uint32_t model) {
     return command;
   }
   // The oldest models knew no mark, or none for a transaction.
-  const bool is_new_mark = model <= client::legacy::kLastModel && is_txn &&
+  const bool is_new_mark = server::clients_lack_connections(model) && is_txn &&
                            !differs_as_etcdctl(*command.row, command.arguments);
   if (server::clients_ignore_silence(model) || is_new_mark) command.arguments.leave_out(kAsEtcdctl);
   return command;

@@ -57,7 +57,7 @@ raftpb::Entry entry_of(raftpb::ConfChange change, Term term, Index index) {
 Result<Index> commit_index_of(const wal::Opened& log, Index applied,
                               const ForceNewClusterBugs& bugs) {
   const Index commit = log.hard_state.commit;
-  /// Bug #20055: the log is cut at `commit`, although the backend may have `applied` more.
+  /// Bug #20055: the log is cut at `commit`, even if `applied` is beyond it.
   if (bugs.has_bug(Bug::ForceNewClusterIgnoresApplied)) return commit;
   const Index last = log.entries.empty() ? commit : log.entries.back().index;
   if (applied <= last || !bugs.checks_log) return std::max(commit, std::min(applied, last));
@@ -80,7 +80,8 @@ Result<Index> force_new_cluster(disk::Disk& disk, Index applied, ForceNewCluster
     at.term = snapshot->term;
     members.insert(snapshot->conf_state.voters.begin(), snapshot->conf_state.voters.end());
     const std::vector<NodeId>& learners = snapshot->conf_state.learners;
-    /// Bug #20893: the `learners.size()` learners are not removed here, and so stay in the new cluster.
+    /// Bug #20893: learners are not removed here, and so stay in the new cluster. That matters unless `learners.size()`
+    /// is 0.
     if (!bugs.has_bug(Bug::ForceNewClusterKeepsLearners))
       members.insert(learners.begin(), learners.end());
   }

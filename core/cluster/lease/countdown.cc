@@ -83,7 +83,8 @@ std::vector<LeaseId> Lessor::take_expired(Nanos now) {
     const LeaseTimes times{lease->ttl, lease->remaining, lease->expiry, due};
     const Countdown next = count_down(times, now, Nanos(0), rules_.retry);
     set_countdown(id, *lease, next);  // queues it for a retry, or changes nothing if it is not due
-    /// Go on only if the lease has expired. If lease `id` is not `due` yet, neither is any lease behind it.
+    /// Go on only if the lease has expired. The queue is sorted by `due`, so no lease behind `id` can have expired
+    /// before it.
     if (!next.revoke) break;
     expired.push_back(id);
   }
@@ -116,7 +117,7 @@ void Lessor::promote(Nanos now, Nanos extend) {
   for (const LeaseId id : all_ids()) {
     Lease* lease = leases_.edit(id);
     refresh(id, *lease, now, extend);
-    /// Bug #13491: an inherited lease gets no more checkpoints, however long its `lease->ttl`.
+    /// Bug #13491: an inherited lease gets no more checkpoints, however large `lease->ttl` is.
     if (rules_.has_bug(Bug::LeaseCheckpointFirstLeaderOnly)) continue;
     schedule_checkpoint(id, *lease, now);
   }

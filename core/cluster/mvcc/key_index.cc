@@ -80,7 +80,7 @@ std::optional<KeyIndex::Found> KeyIndex::find(std::int64_t at) const {
 bool KeyIndex::ended_before(std::size_t generation, std::int64_t at) const {
   if (is_last(generation)) return false;
   const std::int64_t tombstone = generations_[generation].revisions.back().main;
-  /// Bug #18089: a `tombstone` at exactly `at` is dropped with its generation.
+  /// Bug #18089: if `tombstone` equals `at`, it is dropped with its generation.
   if (has_bug(Bug::CompactDropsTombstoneAtRev) && tombstone == at) return true;
   // A watch may start at the compaction revision, and would miss a deletion at exactly that revision.
   if (tombstone == at && !follows(SafetyRule::KeepTombstone)) return true;

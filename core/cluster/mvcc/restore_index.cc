@@ -14,13 +14,14 @@
 namespace orrery::mvcc {
 
 void add_row(KeyIndex& index, const BucketKey& row, const mvccpb::KeyValueView& kv) {
-  /// True if an earlier record of this key was already restored. This one has the revision `row.revision.main`.
+  /// True if an earlier record of this key was already restored. Records are read in the order of `row.revision.main`.
   if (!index.generations().empty()) {
     if (!row.tombstone) return index.put(row.revision);
     // This fails only if the key is already deleted, and then there is nothing to do.
     std::ignore = index.tombstone(row.revision);
   } else if (row.tombstone) {
-    /// Bug #19179: the tombstone of `kv.key` at `row.revision.main` is left out.
+    /// Bug #19179: a tombstone that is the only record of its key is left out. The index then knows neither `kv.key`
+    /// nor `row.revision.main`.
     if (has_bug(Bug::MvccRestoreIgnoresLoneTombstone)) return;
     // A compaction has removed all the key's puts. We must list its tombstone all the same, or a compaction that
     // resumes would delete that too, and a watch from its revision would miss the deletion.

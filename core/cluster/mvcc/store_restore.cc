@@ -31,7 +31,8 @@ Result<Store::Restored> Store::restore(Backend& backend) {
   // would then fall, and this member would hand out revisions that the others have already used. But nobody can
   // compact a future revision, so each note proves that the store had come that far.
   current_revision_ = std::max({*last_record, finished, scheduled});
-  /// Bug #17780: the revision counts `*last_record` and a finished compaction, but not one that is only `scheduled`.
+  /// Bug #17780: the revision counts the last record and a finished compaction, but not one that is only scheduled. It
+  /// is too low if `scheduled` is above `*last_record`.
   if (rules_.has_bug(Bug::RestoreIgnoresScheduledCompact)) {
     current_revision_ = std::max(*last_record, finished);
   }

@@ -112,8 +112,8 @@ class Planner {
     for (const TreeIndex::Hit& hit : found.hits) {
       const Result<KeyValue> kv = read_row(records_, hit.modified);
       if (!kv) return false;  // a record that cannot be read fails the compare
-      /// Go on only if the compare is true for the key's current record. It was written at `kv->mod_revision`, and
-      /// the operand is `compare.number`.
+      /// Go on only if the compare is true for the key's current record. A compare of revisions holds a field such as
+      /// `kv->mod_revision` against `compare.number`.
       if (!holds(compare, *kv)) return false;
     }
     return true;

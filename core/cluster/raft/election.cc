@@ -37,8 +37,8 @@ void stand_for_election(State& raft, const Io& io, Campaign kind) {
   }
   // A conf change is an entry that adds or removes members (membership.h). A candidate that had not applied one would
   // count votes among an outdated set of voters.
-  /// Go on only if every committed conf change is applied. One could lie between `raft.log.applied()` and
-  /// `raft.log.committed()`.
+  /// Go on only if every committed conf change is applied. The search covers the entries after `raft.log.applied()`, up
+  /// to `raft.log.committed()`.
   if (has_unapplied_conf_change(raft)) {
     note_conf_change_pending(raft, io);
     return;
@@ -89,14 +89,14 @@ void on_vote_request(State& raft, const Io& io, const Message& m) {
   const bool repeated = raft.vote == m.from;
   const bool free = raft.vote == kNobody && raft.known_leader() == kNobody;
   const bool future = m.type == MessageType::PreVote && m.term > raft.term;
-  /// True if this member is still free to vote for this candidate in this term. That depends on `raft.vote` and
-  /// `raft.known_leader()`.
+  /// True if this member is still free to vote for this candidate in this term. It is not if `raft.vote` or
+  /// `raft.known_leader()` names another member.
   const bool can_vote = by_rule(SafetyRule::OneVotePerTerm, repeated || free || future);
 
   // Each committed entry is on some member of every majority. If that member voted for a candidate with an older log,
   // the winner would overwrite the entry (section 5.4.1).
-  /// True if the candidate's log is at least as up to date. This one ends with `raft.log.last_entry().term` at
-  /// `raft.log.last_index()`.
+  /// True if the candidate's log is at least as up to date. Its last term is compared with
+  /// `raft.log.last_entry().term`, and on a tie its last index with `raft.log.last_index()`.
   const bool up_to_date =
       by_rule(SafetyRule::ElectionRestriction, raft.log.is_up_to_date({m.log_term, m.index}));
 
@@ -141,7 +141,8 @@ VoteResult count_vote(const State& raft, const Io& io, Votes& votes, const Messa
   note_vote_counted(raft, io, m, granted, rejected);
   const VoteResult result = vote_result(raft.cluster.voters, votes);
   // Any two majorities share a voter, which votes once. With fewer votes, a term can have two leaders (section 5.2).
-  /// True if a majority has granted its vote. So far it stands at `granted` to `rejected`.
+  /// True if a majority has granted its vote. Only `granted` counts toward that, and `rejected` can only end the
+  /// election early.
   if (by_rule(SafetyRule::ElectionQuorum, result == VoteResult::Won)) return VoteResult::Won;
   return result;
 }

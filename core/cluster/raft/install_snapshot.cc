@@ -21,7 +21,8 @@ namespace orrery::raft {
 
 bool send_snapshot(State& raft, const Io& io, NodeId to, Progress& progress) {
   // A snapshot is too expensive to send to a member that is probably down.
-  /// Go on only if the follower that needs a snapshot was recently active. That follower is `to`.
+  /// Go on only if the follower that needs a snapshot was recently active. A snapshot is too costly to send while `to`
+  /// may be down.
   if (!progress.recent_active) {
     note_snapshot_not_wanted(io, to);
     return false;

@@ -92,7 +92,8 @@ void on_check_quorum(State& raft, const Io& io) {
     if (!progress.is_learner) active.add(id, progress.recent_active);
   }
   const VoteResult result = vote_result(raft.cluster.voters, active);
-  /// Go on only if the leader has heard from a majority since the last quorum check. There are `active.size()` voters.
+  /// Go on only if the leader has heard from a majority since the last quorum check. The majority is counted among all
+  /// voters, whose number is `active.size()`.
   if (result != VoteResult::Won) {
     note_quorum_lost(raft, io);
     become_follower(raft, io, raft.term, kNobody);

@@ -24,7 +24,8 @@ void pass_on_transfer(State& raft, const Io& io, const Message& m) {
 
 void on_transfer(State& raft, const Io& io, Progress& progress, const Message& m) {
   const NodeId to = m.from;
-  /// Go on only if the target of the leadership transfer is a voter. The target is `to`.
+  /// Go on only if the target of the leadership transfer is a voter. If `to` is a learner, it could never win the
+  /// election.
   if (progress.is_learner) {
     note_transfer_ignored(raft, io, "is learner. Ignored transferring leadership");
     return;

@@ -27,7 +27,8 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
   // The consistency check. Without it, the new entries could follow those of a deposed leader, and both would be
   // committed (section 5.3).
   const auto here = term(previous.index);
-  /// True if the log holds the entry before the new ones, with the same term. At `previous.index` it has `here`.
+  /// True if the log holds the entry before the new ones, with the same term. The term that the log has at
+  /// `previous.index` is in `here`, which is empty if the log is too short.
   const bool matches = by_rule(SafetyRule::LogConsistencyCheck, here == previous.term);
   if (!here || !matches) return std::nullopt;
 

@@ -12,7 +12,8 @@ namespace orrery::raft {
 // ---- A follower asks the leader
 
 void pass_on_read_index(State& raft, const Io& io, const Message& m) {
-  /// Go on only if this member knows a leader to forward the read to. There may be none in `raft.term`.
+  /// Go on only if this member knows a leader to forward the read to. It knows none from the moment that `raft.term`
+  /// changes until the winner writes to it.
   if (raft.known_leader() == kNobody) {
     note_no_leader(raft, io, "index reading msg");
     return;
@@ -90,8 +91,8 @@ void on_read_acknowledged(State& raft, const Message& m) {
   const VoteResult result = vote_result(raft.cluster.voters, acks);
   // A majority was still in this term after the read arrived. So no later leader had been elected by then, and the read
   // cannot miss such a leader's writes.
-  /// Go on only if a majority has answered the heartbeat that confirms leadership for this read. So far `acks.size()`
-  /// of `raft.cluster.voters.incoming.size()` have.
+  /// Go on only if a majority has answered the heartbeat that confirms leadership for this read. That takes
+  /// `acks.size()` above half of `raft.cluster.voters.incoming.size()`.
   if (!by_rule(SafetyRule::ReadIndexQuorum, result == VoteResult::Won)) return;
   // The same heartbeat confirms all reads that arrived before this one.
   for (const PendingRead& read : reads.release(m.context)) {

@@ -31,7 +31,8 @@ Result<void> propose(State& raft, const Io& io, std::vector<raftpb::Entry> entri
 
 // In the paper, a follower sends its client to the leader. In etcd it passes the proposal on itself.
 Result<void> on_propose(State& raft, const Io& io, const Message& m) {
-  /// Go on only if this member knows a leader to forward the proposal to. There may be none in `raft.term`.
+  /// Go on only if this member knows a leader to forward the proposal to. It knows none from the moment that
+  /// `raft.term` changes until the winner writes to it.
   if (raft.known_leader() == kNobody) {
     note_no_leader(raft, io, "proposal");
     return proposal_dropped();

@@ -48,7 +48,7 @@ static bool refuses_old_term(const Message& m) {
 // The paper answers each outdated request, to tell its sender the current term. etcd answers only where the sender
 // might otherwise never learn it.
 static void on_lower_term(State& raft, const Io& io, const Message& m) {
-  /// Bug #8501: a sender that is still in `m.term` never hears of `raft.term`.
+  /// Bug #8501: a sender whose term is behind never hears of the newer one. So `m.term` stays below `raft.term`.
   if (raft.has_bug(Bug::PrevoteIgnoresLowerTermSilently) && bug_stays_silent(raft, io, m)) return;
   // An old leader normally learns the term from this member's next vote request. But with check_quorum it ignores that
   // request, and with pre_vote there may be none. So it gets an empty reply, which only carries the term.

@@ -30,7 +30,8 @@ void Unstable::stable_to(const Io& io, Index index, Term written) {
     return;
   }
   // A new leader may have replaced the entry while it was being written, in which case this acknowledgment is stale.
-  /// Go on only if the entry that was written is still the one in the log. It is the one at `index`.
+  /// Go on only if the entry that was written is still the one in the log. A new leader may have replaced the entry at
+  /// `index` during the write.
   if (*here != written) {
     say(io, LogLevel::Info,
         "entry at (index,term)=({},{}) mismatched with entry at ({},{}) in unstable log; ignoring",

@@ -130,7 +130,7 @@ class Collector {
   // them the log would look less up to date than it is, and the member would grant votes that it must refuse.
   void discard_overwritten() {
     if (result.entries.empty()) return;
-    /// Bug #22442: the `result.entries.size()` overwritten entries stay in the log.
+    /// Bug #22442: the overwritten entries stay in the log. `result.entries.size()` should drop to 0.
     if (bugs_.has_bug(Bug::WalKeepsOverwrittenEntries)) return;
     result.entries.clear();
   }

@@ -130,7 +130,8 @@ std::vector<PendingSend> WatchStore::unseen_events(const WatcherGroup& group,
 bool WatchStore::needs(WatcherKey who, std::int64_t revision) const {
   const Watcher* watcher = find(who);
   if (watcher == nullptr) return false;
-  /// True if the watcher has not seen the revision yet. The watcher is `who.stream`/`who.id`.
+  /// True if the watcher has not seen the revision yet. That is decided for each watcher, which `who.stream` and
+  /// `who.id` identify.
   const bool is_unseen = watcher->min_revision <= revision;
   // For a synced watcher, an event is too early only if the watch starts in the future.
   if (watcher->place == Place::Synced) return is_unseen;
@@ -374,7 +375,7 @@ bool WatchStore::progress_all(StreamId stream, std::int64_t current_revision) {
 
 Canceled WatchStore::cancel(WatcherKey who) {
   const Watcher* watcher = find(who);
-  /// Go on only if the stream has a watch with this id. The client asked for `who.id`.
+  /// Go on only if the stream has a watch with this id. `who.id` comes from the client, which may cancel a watch twice.
   if (watcher == nullptr) return Canceled::Unknown;
   // The victim loop counts on finding the watchers that it has taken.
   /// Go on only if the victim loop is not resending this watcher's events right now.

@@ -26,7 +26,7 @@ rpc::WatchResponse response_for(WatchId id, const StreamContext& context) {
 
 // A single watch with a negative start would keep all unsynced watchers from catching up (bugs.cc).
 static bool has_valid_start(const WatchStore& store, const rpc::WatchCreateRequest& request) {
-  /// Bug #20693: any `request.start_revision` is accepted.
+  /// Bug #20693: `request.start_revision` is accepted even if it is negative.
   if (store.has_bug(Bug::WatchAcceptsRevMinusOne)) return true;
   /// True if the start revision is not negative.
   return request.start_revision >= 0;
@@ -186,7 +186,8 @@ void tick_progress(Stream& stream, WatchStore& store, const StreamContext& conte
   const auto before = stream.options;  // a cheap copy, since we cannot change the map that we walk
   for (const auto& [id, options] : before) {
     if (!options.progress_notify) continue;
-    /// True if the watch had no events for a whole progress notification interval. The watch is `id`.
+    /// True if the watch had no events for a whole progress notification interval. Sending an event clears the flag of
+    /// the watch with that `id`.
     if (options.progress_due) store.progress({stream.id, id}, context.header.revision);
     stream.options.edit(id)->progress_due = true;
   }

@@ -87,15 +87,16 @@ Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView
   if (!users_.contains(user.username)) return fail(Errc::PermissionDenied);
   if (has_role(user.username, kRoot)) return {};
 
-  // Without this, anybody who can log in could read and write every key.
   const Permissions* permissions = cache_.find(user.username);
+  if (refuses_backward_range(rules_, permissions, type, key, range_end))
+    return fail(Errc::PermissionDenied);
+
+  // Without this, anybody who can log in could read and write every key.
   const bool allowed = permissions != nullptr && permissions->allows(type, key, range_end);
   /// Go on only if the user's roles, taken together, permit this access.
   if (!by_rule(SafetyRule::CheckPermission, allowed)) {
     return fail(Errc::PermissionDenied);
   }
-  if (allowed && rules_.misses_backward_ranges && is_missed(*permissions, type, key, range_end))
-    return fail(Errc::PermissionDenied);
   return {};
 }
 

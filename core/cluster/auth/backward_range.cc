@@ -4,6 +4,8 @@
 #include <optional>
 #include <vector>
 
+#include "auth/auth_store.h"
+
 namespace orrery::auth {
 namespace {
 
@@ -11,8 +13,6 @@ struct PlacedRange {
   Interval range;
   std::optional<std::size_t> parent;
 };
-
-}  // namespace
 
 bool is_missed(const Permissions& permissions, rpc::PermissionType type, BytesView key,
                BytesView range_end) {
@@ -31,6 +31,14 @@ bool is_missed(const Permissions& permissions, rpc::PermissionType type, BytesVi
     }
     return node.range.holds(key);
   });
+}
+
+}  // namespace
+
+bool refuses_backward_range(const AuthRules& rules, const Permissions* permissions,
+                            rpc::PermissionType type, BytesView key, BytesView range_end) {
+  return rules.misses_backward_ranges && permissions != nullptr &&
+         is_missed(*permissions, type, key, range_end) && permissions->allows(type, key, range_end);
 }
 
 }  // namespace orrery::auth

@@ -14,8 +14,10 @@
 
 namespace orrery::auth {
 
-// Whether the range runs backward, and etcd's search finds no permission that contains its first key.
-bool is_missed(const Permissions& permissions, rpc::PermissionType type, BytesView key,
-               BytesView range_end);
+struct AuthRules;
+
+// Whether the range runs backward, and etcd's search misses the permission that allows it. `permissions` may be null.
+bool refuses_backward_range(const AuthRules& rules, const Permissions* permissions,
+                            rpc::PermissionType type, BytesView key, BytesView range_end);
 
 }  // namespace orrery::auth

@@ -12,7 +12,7 @@ static Interval range_of(const Watcher& watcher) {
 // Returns the watchers of exactly this watcher's key or range, or null if there are none.
 const WatcherKeySet* WatcherGroup::entry_for(const Watcher& watcher) const {
   return watcher.is_single() ? singles_.find(watcher.key, watcher.key_hash())
-                             : ranges_.tree.find(range_of(watcher));
+                             : ranges_.find(range_of(watcher));
 }
 
 bool WatcherGroup::has(WatcherKey who, const Watcher& watcher) const {
@@ -24,7 +24,7 @@ bool WatcherGroup::has(WatcherKey who, const Watcher& watcher) const {
 void WatcherGroup::add(WatcherKey who, const Watcher& watcher) {
   const auto [entry, is_first] =
       watcher.is_single() ? singles_.try_put(watcher.key, watcher.key_hash(), WatcherKeySet(who))
-                          : ranges_.tree.try_put(range_of(watcher), WatcherKeySet(who));
+                          : ranges_.try_put(range_of(watcher), WatcherKeySet(who));
   const bool is_added = is_first || entry.add(who);
   check(is_added, "a watcher is added to a group once");
   ++size_;
@@ -42,7 +42,7 @@ bool WatcherGroup::remove(WatcherKey who, const Watcher& watcher) {
                    : singles_.edit(watcher.key, hash)->remove(who);
   }
   const Interval range = range_of(watcher);
-  return is_last ? ranges_.tree.erase(range) : ranges_.tree.edit(range)->remove(who);
+  return is_last ? ranges_.erase(range) : ranges_.edit(range)->remove(who);
 }
 
 MatchCost& MatchCost::operator+=(const MatchCost& other) {

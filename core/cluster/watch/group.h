@@ -43,7 +43,7 @@ class WatcherGroup {
       watchers->visit(found);
       cost.looked_at += watchers->size();
     }
-    cost.looked_at += ranges_.tree.stab(
+    cost.looked_at += ranges_.stab(
         key, [&](const Interval&, const WatcherKeySet& watchers) { watchers.visit(found); });
     return cost;
   }
@@ -57,24 +57,17 @@ class WatcherGroup {
   std::uint64_t size() const { return size_; }
   bool empty() const { return size_ == 0; }
   const HashMap<Blob, WatcherKeySet>& singles() const { return singles_; }
-  const IntervalTree<WatcherKeySet>& ranges() const { return ranges_.tree; }
+  const IntervalTree<WatcherKeySet>& ranges() const { return ranges_; }
 
   ORRERY_FIELDS(singles_, ranges_, size_);
+  Digest digest() const;  // in support/group_digest.cc
   friend bool operator==(const WatcherGroup&, const WatcherGroup&) = default;
 
  private:
-  // Just the tree. Without this wrapper the state's digest would change, and users' saved runs record that digest.
-  struct RangeIndex {
-    IntervalTree<WatcherKeySet> tree;
-
-    ORRERY_FIELDS(tree);
-    friend bool operator==(const RangeIndex&, const RangeIndex&) = default;
-  };
-
   const WatcherKeySet* entry_for(const Watcher& watcher) const;
 
   HashMap<Blob, WatcherKeySet> singles_;
-  RangeIndex ranges_;
+  IntervalTree<WatcherKeySet> ranges_;
   std::uint64_t size_ = 0;
 };
 

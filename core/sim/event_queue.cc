@@ -282,7 +282,7 @@ void World::do_client_work(ActionContext& effects, server::Effects& member_effec
 // Fixed lanes are rechecked after each of the member's steps, and handlers and streams only if the step touched them.
 void World::refresh_member(std::uint32_t no) {
   Member& member = edit_member(no);
-  if (config_.settings.hashes_prose()) member.hash_prose();
+  if (config_.settings.hashes_prose()) hash_prose(member);
   if (member.up() && !member.running().client_port.is_open) {
     server::open_client_port_if_caught_up(member, reachable_commit(*this, no));
   }

@@ -63,11 +63,11 @@ Records reasons(const World& world, std::string_view subject) {
   return {};
 }
 
-Records explain_handler(World& world, std::uint32_t member, server::HandlerLane::Phase phase) {
+Records explain_handler(World& world, std::uint32_t member, server::CallPhase phase) {
   std::optional<RunLane> found;
   run_until(world, [&](const World& w) {
     for (const auto& [no, handler] : w.member(member).running().handlers) {
-      if (handler.phase == phase) found = RunLane{member, {server::LaneKind::Handler, no, 0}};
+      if (phase_of(handler) == phase) found = RunLane{member, {server::LaneKind::Handler, no, 0}};
     }
     return found.has_value();
   });
@@ -163,7 +163,7 @@ TEST(Why, ExplainsThatAProposalWaitsBecauseNoLeaderIsKnown) {
   World world;
   ASSERT_TRUE(world.perform(put("a", "1")));
 
-  const Records why = explain_handler(world, 1, server::HandlerLane::Phase::Propose);
+  const Records why = explain_handler(world, 1, server::CallPhase::Propose);
 
   expect_decided(why, "a leader is known", false, "core/cluster/server/writes/write_call.cc",
                  "raft.term()");
@@ -253,7 +253,7 @@ TEST(Why, ExplainsThatAReadIsRejectedBecauseItsRevisionIsCompacted) {
   get<rpc::RangeRequest>(get<client::BeginCall>(old.command).request).revision = 2;
   ASSERT_TRUE(world.perform(old));
 
-  const Records why = explain_handler(world, 1, server::HandlerLane::Phase::Serve);
+  const Records why = explain_handler(world, 1, server::CallPhase::Serve);
 
   expect_decided(why, "the revision is not compacted", false, "core/cluster/mvcc/");
 }

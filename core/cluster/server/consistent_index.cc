@@ -25,10 +25,10 @@ void save_consistent_index(Context& context) {
 // Such an entry has no changes to stay together with, so it needs no lock. But it has to be counted. Otherwise a
 // snapshot could get ahead of the consistent index, and a restart would conclude that the backend's file is too old.
 void count_entry_without_tx(Context& context, const raftpb::Entry& entry) {
-  /// Bug #13937: a refused or empty entry at `entry.index` is not counted.
+  /// Bug #13937: a refused or empty entry is not counted. The consistent index stays below `entry.index`.
   if (context.has_bug(Bug::CiNotMovedOnFailedApply) && bug_forgets_failed_entry(context, entry))
     return;
-  /// Bug #14382: an entry at `entry.index` that succeeds without writing is not counted.
+  /// Bug #14382: an entry that succeeds without writing is not counted. The consistent index stays below `entry.index`.
   if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_forgets_txless_entry(context, entry))
     return;
   context.memory.advance_consistent_index();
@@ -61,7 +61,7 @@ void save_index_in_transaction(Context& context, bool in_store) {
   const EndingEntry entry{
       .index = context.memory.applying,
       .request = lane.work == ApplyLane::Work::Operations ? nullptr : &lane.request.request,
-      .changed_keys = in_store ? lane.txn.txn.changes.size() : 0,
+      .changed_keys = in_store ? lane.cursor.txn.changes.size() : 0,
       .is_refused = lane.error.has_value() || leaves_auth_unchanged(context)};
   const switches::BugScope bugs(context.behavior().bugs);
   if (must_save_index(entry)) save_consistent_index(context);

@@ -28,17 +28,6 @@ void Member::set_status(Status status, std::string panic_text, StopReason reason
   panic_text_.message = std::move(panic_text);
 }
 
-// The read lane has only errors with etcd's own message. A handler that gets an error is always touched.
-void Member::hash_prose() {
-  panic_text_.hashes_prose = true;
-  if (running_.apply.error) running_.apply.error->hashes_prose = true;
-  for (const LaneId& lane : touched_) {
-    if (lane.kind != LaneKind::Handler) continue;
-    HandlerLane* handler = running_.handlers.edit(lane.no);
-    if (handler != nullptr && handler->error) handler->error->hashes_prose = true;
-  }
-}
-
 Slot& Member::edit_slot(const LaneId& lane) {
   const auto kind = static_cast<std::size_t>(lane.kind);
   return kind < kFixedLanes ? fixed_slots_.at(kind) : slots_.at_or_new(lane);

@@ -9,7 +9,7 @@
 // 4. A linearizable read sees every write that was acknowledged before the read began.
 //
 // etcd divides the work among goroutines, and most of its bugs lie in how they interleave. Here each goroutine is a
-// lane (lane.h), which runs in short atomic phases. The simulator chooses which lane runs next, and may crash the
+// lane (simulator/lane.h), which runs in short atomic phases. The simulator chooses which lane runs next, and may crash the
 // member between any two phases. These five lanes matter most:
 //
 //   client --> handler --propose--> Raft --Ready--> Raft lane --> WAL, peers
@@ -31,12 +31,12 @@
 // restart makes up for it from the WAL. The consistent index, which the backend stores with its data, names the last
 // entry that it already has.
 //
-// The declarations below can wait. Read lane.h next, and then follow a request:
+// The declarations below can wait. Read simulator/lane.h next, and then follow a request:
 // - A put: writes/write_call.cc, writes/raft_lane.h and .cc, writes/apply_lane.h and .cc,
 //   writes/apply_plan.cc, consistent_index.h.
 // - A linearizable read: reads/read_lane.h and .cc, reads/serve_read.cc.
-// - A restart: restart.cc, recover.cc.
-// volatile_state.h lists all that a member has in memory, and locks.h its locks. The rest can wait.
+// - A restart: startup/restart.cc, startup/recover.cc.
+// volatile_state.h lists all that a member has in memory, and simulator/locks.h its locks. The rest can wait.
 //
 // A few marks in the code are for the debugger. On a first reading, take them like this:
 // - A comment with three slashes is the sentence that the debugger shows for the condition below it.
@@ -147,9 +147,6 @@ class Member {
     if (program_.empty()) program_.emplace_back();
     return program_.front().edit();
   }
-  // For a world of an old server model: makes the digest cover the text of a panic, now and later, and of the errors
-  // that the last step has stored in a lane.
-  void hash_prose();
   std::uint64_t restarts() const { return restarts_; }
   // The number of times that its disk was replaced.
   std::uint64_t installs() const { return installs_; }
@@ -185,6 +182,7 @@ class Member {
     if (faults_ != InjectedFaults{}) f("faults", faults_);
     if (!program_.empty()) f("program", program_);
   }
+  friend void hash_prose(Member& member);  // for old saved runs (legacy/digests.cc)
   friend bool operator==(const Member&, const Member&) = default;
 };
 
@@ -195,7 +193,7 @@ class Member {
 // Hands a packet to a running member, which handles it, answers it with an error, or drops it.
 void deliver(Effects& effects, Member& member, const Packet& packet);
 
-// -- dispatch.cc
+// -- simulator/dispatch.cc
 
 // Returns the member's lanes, with one entry for each case of a lane that waits for several things.
 std::vector<LaneId> lanes(const Member& member);
@@ -207,7 +205,7 @@ void run(Effects& effects, Member& member, const LaneId& lane);
 // Names the lane's next phase: "wal-sync", "commit: write-meta", "idle".
 std::string position_of(const Member& member, const LaneId& lane);
 
-// -- bootstrap.cc
+// -- startup/bootstrap.cc
 
 // Creates the data directory of one of a new cluster's initial members, and starts the member.
 void boot(Effects& effects, Member& member);
@@ -218,7 +216,7 @@ void join(Effects& effects, Member& member, const std::optional<Membership>& clu
 // again. A simulated log lacks that entry, so the caller supplies it.
 void recreate_empty_backend(Effects& effects, Member& member, const std::string& cluster_version);
 
-// -- restart.cc
+// -- startup/restart.cc
 
 // Starts the member from its disk, as etcd opens a data directory. Throws MemberPanic if it cannot.
 void restart(Effects& effects, Member& member);
@@ -229,7 +227,7 @@ void adopt_settings(Effects& effects, Member& member);
 // Throws MemberPanic like restart().
 Index force_new_cluster(Effects& effects, Member& member);
 
-// -- shutdown.cc
+// -- startup/shutdown.cc
 
 // Cuts the power. Memory is lost, and the disk keeps what was synced and the unsynced writes that `survivors` names.
 void crash(Member& member, const disk::CrashOutcome& survivors);
@@ -252,7 +250,7 @@ void peer_unreachable(Effects& effects, Member& member, const Packet& packet);
 // Fails the snapshot transfers to a peer whose process has ended.
 void peer_ended(Effects& effects, Member& member, std::uint32_t no);
 
-// -- membership.cc
+// -- membership/membership.cc
 
 // Returns the address number of a member that runs in another process, and assigns one if it has none yet.
 std::uint32_t meet(Member& member, NodeId id);

@@ -21,6 +21,7 @@ void on_call(Context& context, const Packet& packet, const CallRequest& request)
   handler.call = request.call;
   handler.request = request.request;
   handler.token = request.token;
+  handler.kind = kind_of_call(request.request);
   if (request.timeout != Nanos(0))
     handler.client_deadline = context.now() + request.timeout.value();
   // While the port is closed, the call waits for as long as its client keeps trying to connect.

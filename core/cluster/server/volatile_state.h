@@ -33,6 +33,7 @@
 #include "server/membership/membership.h"
 #include "server/membership/versions_lane.h"
 #include "server/reads/read_lane.h"
+#include "server/simulator/call_phase.h"
 #include "server/simulator/lane.h"
 #include "server/simulator/locks.h"
 #include "server/snapshots/purge_lane.h"
@@ -140,7 +141,6 @@ struct VolatileState : ConsistentIndex {
   VersionsLane versions;
   CorruptionLane corruption;
 
-  // Digests fix this order.
   ORRERY_FIELDS(raft, wal, saved_hard_state, backend, store, watches, lessor, auth, membership,
                 v2_members, alarms, applied, applied_term, consistent, consistent_term, applying,
                 applying_term, consistent_in_tx, consistent_on_disk, snapshot_index,

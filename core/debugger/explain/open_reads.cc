@@ -10,8 +10,8 @@ std::vector<OpenRead> open_reads_of(const server::VolatileState& memory) {
   std::vector<OpenRead> out;
   if (!memory.backend.has_open_reads()) return out;
   for (const auto& [no, handler] : memory.handlers) {
-    if (!handler.held_read) continue;
-    const mvcc::ReadTxn& txn = (*handler.held_read)->txn;
+    if (held_read_of(handler) == nullptr) continue;
+    const mvcc::ReadTxn& txn = held_read_of(handler)->txn;
     out.push_back(
         {handler.client.no, txn.revision, txn.tx.file().meta.txid, buffer_text(txn.tx.buffer())});
   }

@@ -24,9 +24,9 @@ bool has_current_entry(const server::ApplyLane& lane) {
 }
 
 bool is_parked(const server::HandlerLane& handler) {
-  using enum server::HandlerLane::Phase;
-  return handler.phase == WaitApply || handler.phase == WaitPeer ||
-         (handler.phase == WaitRead && !handler.woken);
+  using enum server::CallPhase;
+  return phase_of(handler) == WaitApply || phase_of(handler) == WaitPeer ||
+         (phase_of(handler) == WaitRead && !handler.woken);
 }
 
 std::string_view response_name(const rpc::WatchResponse& response) {

@@ -16,10 +16,11 @@ PhaseWork work_of(const server::VolatileState& memory, const server::LaneId& lan
   const server::HandlerLane* handler =
       lane.kind == LaneKind::Handler ? memory.handlers.find(lane.no) : nullptr;
   if (handler == nullptr) return PhaseWork::None;
-  using Phase = server::HandlerLane::Phase;
-  if (handler->phase == Phase::Serve || handler->phase == Phase::Read) return PhaseWork::Read;
-  if (handler->phase == Phase::CheckPassword) return PhaseWork::CheckPassword;
-  return handler->phase == Phase::Refresh ? PhaseWork::Renew : PhaseWork::None;
+  using Phase = server::CallPhase;
+  if (phase_of(*handler) == Phase::Serve || phase_of(*handler) == Phase::Read)
+    return PhaseWork::Read;
+  if (phase_of(*handler) == Phase::CheckPassword) return PhaseWork::CheckPassword;
+  return phase_of(*handler) == Phase::Refresh ? PhaseWork::Renew : PhaseWork::None;
 }
 
 bool has_failed(const sim::World& world, const QueueScope& scope) {

@@ -111,7 +111,7 @@
 {"core/cluster/server/lanes/backend_commit_lane.cc", 8, "commit_readiness"},
 {"core/cluster/server/lanes/backend_commit_lane.cc", 12, "commit_readiness", "changes are pending in the batch"},
 {"core/cluster/server/lanes/backend_commit_lane.cc", 13, "commit_readiness"},
-{"core/cluster/server/lanes/backend_commit_lane.cc", 20, "run_commit"},
+{"core/cluster/server/lanes/backend_commit_lane.cc", 20, "commit_loop"},
 {"core/cluster/server/lanes/handler/call_kind.cc", 9, "kind_of_call"},
 {"core/cluster/watch/bug_switches.cc", 7, "WatchBugs::named"},
 {"core/cluster/watch/bug_switches.h", 1, "cluster/watch/bugs.h"},

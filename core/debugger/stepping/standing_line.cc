@@ -12,13 +12,18 @@ namespace orrery::debugger {
 namespace {
 
 // In the order of server::LaneKind and of server::CallKind.
-constexpr auto kLaneFunctions = std::to_array<std::string_view>(
-    {"run_node",          "raft_loop",          "apply_loop",        "run_commit",
-     "compact_loop",      "sync_watchers_loop", "sync_victims_loop", "read_loop",
-     "lease_expiry_loop", "run_tokens",         "run_compactor",     "run_snapshot",
-     "run_snap_send",     "run_snap_receive",   "run_purge",         "run_versions",
-     "run_corruption",    "run_handler",        "run_stream_recv",   "run_stream_send",
-     "run_transport"});
+constexpr auto kLaneFunctions =
+    std::to_array<std::string_view>({"tick_loop",          "raft_loop",
+                                     "apply_loop",         "commit_loop",
+                                     "compact_loop",       "sync_watchers_loop",
+                                     "sync_victims_loop",  "read_loop",
+                                     "lease_expiry_loop",  "token_loop",
+                                     "compactor_loop",     "snapshot_loop",
+                                     "snapshot_send_loop", "snapshot_receive_loop",
+                                     "purge_loop",         "versions_loop",
+                                     "corruption_loop",    "run_handler",
+                                     "stream_recv_loop",   "stream_send_loop",
+                                     "transport_loop"});
 constexpr auto kCallFunctions = std::to_array<std::string_view>(
     {"write_call", "read_call", "renew_call", "login_call", "auth_call", "lease_query_call",
      "cluster_call", "maintenance_call"});
@@ -38,26 +43,22 @@ std::string case_label_of(std::string_view phase) {
 
 SourcePlace standing_line(const sim::World& world, const flow::Goroutine& goroutine) {
   const server::VolatileState& memory = world.member(goroutine.at.no).running();
-  std::vector functions{kLaneFunctions.at(static_cast<std::size_t>(goroutine.lane.kind))};
+  std::string_view function = kLaneFunctions.at(static_cast<std::size_t>(goroutine.lane.kind));
   std::string phase = state_of(world, goroutine).phase;
   if (goroutine.lane.kind == server::LaneKind::Apply) phase = to_text(memory.apply.phase);
   if (goroutine.lane.kind == server::LaneKind::Handler) {
     const server::HandlerLane& handler = *memory.handlers.find(goroutine.lane.no);
-    functions = {kCallFunctions.at(static_cast<std::size_t>(server::kind_of_call(handler.request))),
-                 "shared_phase", "write_call"};
-    phase = to_text(handler.phase);
+    function = kCallFunctions.at(handler.kind.index());
+    phase = to_text(phase_of(handler));
   }
+  const Result<SourcePlace> heading = find_place(function);
+  if (!heading) return {};
+  const SourceFile& file = *heading->file;
   const std::string label = case_label_of(phase);
-  for (const std::string_view name : functions) {
-    const Result<SourcePlace> heading = find_place(name);
-    if (!heading) continue;
-    const SourceFile& file = *heading->file;
-    for (unsigned line = heading->line; line <= file.function_at(heading->line)->last_line;
-         ++line) {
-      if (file.line(line).find(label) != std::string_view::npos) return {&file, line};
-    }
+  for (unsigned line = heading->line; line <= file.function_at(heading->line)->last_line; ++line) {
+    if (file.line(line).find(label) != std::string_view::npos) return {&file, line};
   }
-  return find_place(functions.front()).value_or(SourcePlace());
+  return *heading;
 }
 
 }  // namespace orrery::debugger

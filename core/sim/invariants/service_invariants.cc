@@ -163,7 +163,7 @@ void check_served_reads(const Member& now, Violations& out) {
   for (const auto& [no, handler] : memory.handlers) {
     const auto* range = get_if<rpc::RangeRequest>(&handler.request);
     if (range == nullptr || !range->range_end.empty() || handler.error) continue;
-    const bool is_served = handler.phase == server::HandlerLane::Phase::Answer;
+    const bool is_served = phase_of(handler) == server::CallPhase::Answer;
     const auth::AuthInfo& user = handler.user;
     if (!is_served || user.username.empty() || user.revision != memory.auth.revision()) continue;
     if (is_permitted(memory.auth.users(), memory.auth.roles(), user.username, handler.request))

@@ -29,7 +29,7 @@ LogTouch touch_between(const server::VolatileState& before, const server::Volati
   const bool is_applying =
       now.applying > now.applied &&
       (now.applying != before.applying || now.apply.phase != before.apply.phase ||
-       now.apply.txn.txn.changes.size() != before.apply.txn.txn.changes.size() ||
+       now.apply.cursor.txn.changes.size() != before.apply.cursor.txn.changes.size() ||
        now.apply.notify.sends.size() != before.apply.notify.sends.size());
   if (is_applying) return {now.applying.value(), "being applied"};
   if (now.applied != before.applied) return {now.applied.value(), "just applied"};

@@ -71,10 +71,11 @@ void find_latest_write(const Scene& scene, TreeLookup& out) {
   using Phase = server::ApplyLane::Phase;
   const server::VolatileState& memory = *scene.running(scene.member);
   const server::VolatileState* before = scene.running_before(scene.member);
-  const Sequence<mvccpb::KeyValue>& changes = memory.apply.txn.txn.changes;
+  const Sequence<mvccpb::KeyValue>& changes = memory.apply.cursor.txn.changes;
   const bool is_notifying = !changes.empty() && (memory.apply.phase == Phase::SendWatch ||
                                                  memory.apply.phase == Phase::End);
-  out.revision = is_notifying ? memory.apply.txn.txn.revision() : memory.store.current_revision();
+  out.revision =
+      is_notifying ? memory.apply.cursor.txn.revision() : memory.store.current_revision();
   const std::vector<mvccpb::KeyValue> stored = changes_of(memory.backend, out.revision, 1);
   if (stored.empty()) return;
   out.key = stored.front().key;

@@ -195,8 +195,8 @@ Diagram buffer_bands(const BandSource& source) {
     file.cells.push_back(record_cell(at.key(), at.value()));
   out.push_back(with_last_cells(std::move(file), "no records"));
   for (const auto& [no, handler] : member.running().handlers) {
-    if (!handler.held_read) continue;
-    const mvcc::ReadTxn& txn = (*handler.held_read)->txn;
+    if (held_read_of(handler) == nullptr) continue;
+    const mvcc::ReadTxn& txn = held_read_of(handler)->txn;
     out.push_back(band_of_rows(text("Read at rev {}", txn.revision), "its copy of the buffer",
                                txn.tx.buffer()));
   }
@@ -217,8 +217,8 @@ Diagram page_bands(const BandSource& source) {
   trees.add(file, "now", DiagramCell::Tone::Plain);
   add_next_tree(memory, metas, trees);
   for (const auto& [no, handler] : memory.handlers) {
-    if (!handler.held_read) continue;
-    const backend::PageFile& old = (*handler.held_read)->txn.tx.file();
+    if (held_read_of(handler) == nullptr) continue;
+    const backend::PageFile& old = held_read_of(handler)->txn.tx.file();
     metas.cells.push_back(
         {.text = "open read", .detail = text("commit {}", old.meta.txid), .id = "read"});
     trees.add(old, "read", DiagramCell::Tone::Plain);

@@ -21,7 +21,7 @@
 namespace orrery::scene {
 namespace {
 
-using HandlerPhase = server::HandlerLane::Phase;
+using HandlerPhase = server::CallPhase;
 
 constexpr std::size_t kFewChanges = 512;  // entries are not looked up for a longer history
 
@@ -40,20 +40,21 @@ std::uint64_t entry_with(const server::VolatileState& memory, std::uint64_t requ
 
 std::string describe_wait(const server::HandlerLane& handler, std::uint64_t entry,
                           std::uint32_t no) {
-  switch (handler.phase) {
+  switch (phase_of(handler)) {
     case HandlerPhase::Admit: return "just arrived";
     case HandlerPhase::Propose: return "is being proposed";
     case HandlerPhase::WaitApply:
       return entry == 0 ? "waits for its entry" : text("waits for entry {}", entry);
     case HandlerPhase::WaitRead: return text("waits for n{}'s ReadIndex", no);
-    case HandlerPhase::CatchUp: return text("waits for entry {}", handler.awaited.value());
+    case HandlerPhase::CatchUp:
+      return text("waits for entry {}", leader_wait_of(handler)->awaited.value());
     case HandlerPhase::WaitLeader:
     case HandlerPhase::Forward:
     case HandlerPhase::WaitPeer: return "waits for the leader";
     case HandlerPhase::Read:
       return text("is reading revision {}; its copy of the read buffer has {}",
-                  (*handler.held_read)->txn.revision,
-                  explain::buffer_text((*handler.held_read)->txn.tx.buffer()));
+                  held_read_of(handler)->txn.revision,
+                  explain::buffer_text(held_read_of(handler)->txn.tx.buffer()));
     case HandlerPhase::Answer: return "its answer is ready";
     case HandlerPhase::Serve:
     case HandlerPhase::CheckPassword:
@@ -74,7 +75,7 @@ std::vector<HeldCall> calls_of(const sim::World& world, std::uint32_t no) {
   for (const auto& [number, handler] : memory.handlers) {
     if (handler.client.kind != server::Address::Kind::Client || handler.client.no == 0) continue;
     const std::uint64_t entry =
-        handler.phase == HandlerPhase::WaitApply ? entry_with(memory, handler.request_id) : 0;
+        phase_of(handler) == HandlerPhase::WaitApply ? entry_with(memory, handler.request_id) : 0;
     out.push_back({.client = handler.client.no,
                    .asks = narration::describe_request(world, handler.request),
                    .waits = describe_wait(handler, entry, no),

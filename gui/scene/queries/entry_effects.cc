@@ -57,7 +57,7 @@ std::uint64_t newest_effective_entry(const server::VolatileState& memory) {
   using Phase = server::ApplyLane::Phase;
   const Phase phase = memory.apply.phase;
   const bool has_written =
-      !memory.apply.txn.txn.changes.empty() || phase == Phase::Commit || phase == Phase::Applied;
+      !memory.apply.cursor.txn.changes.empty() || phase == Phase::Commit || phase == Phase::Applied;
   const bool is_in_entry = phase == Phase::TakeTx || phase == Phase::Change;
   if (has_written) return std::max({memory.applying, memory.applied, memory.consistent}).value();
   return (is_in_entry ? memory.applied : std::max(memory.applied, memory.consistent)).value();
@@ -117,7 +117,7 @@ std::vector<Interval> written_ranges(const rpc::Request& request) {
 }
 
 std::int64_t newest_revision(const server::VolatileState& memory) {
-  const mvcc::WriteTxn& txn = memory.apply.txn.txn;
+  const mvcc::WriteTxn& txn = memory.apply.cursor.txn;
   return std::max(memory.store.current_revision(), txn.changes.empty() ? 0 : txn.revision());
 }
 

@@ -223,8 +223,8 @@ bool is_only_deadline(const server::Member& member, const server::LaneId& lane) 
   if (lane.kind != server::LaneKind::Handler || !member.up()) return false;
   const auto* handler = member.running().handlers.find(lane.no);
   if (handler == nullptr || handler->woken) return false;
-  using Phase = server::HandlerLane::Phase;
-  return handler->phase == Phase::WaitApply || handler->phase == Phase::WaitRead;
+  using Phase = server::CallPhase;
+  return phase_of(*handler) == Phase::WaitApply || phase_of(*handler) == Phase::WaitRead;
 }
 
 bool is_routine(const sim::World& world, const sim::Action& action) {

@@ -12,13 +12,13 @@ namespace orrery::server {
 namespace {
 
 using namespace testing;
-using HandlerPhase = HandlerLane::Phase;
+using HandlerPhase = CallPhase;
 
 bool every_handler_at(const World& world, std::uint32_t no, HandlerPhase phase) {
   const auto& handlers = memory(world, no).handlers;
   if (handlers.empty()) return false;
   for (const auto& [number, handler] : handlers) {
-    if (handler.phase != phase) return false;
+    if (phase_of(handler) != phase) return false;
   }
   return true;
 }

@@ -167,7 +167,7 @@ TEST(Interleavings, AWriteOvertakenBeforeItIsProposedGetsTheLaterRevision) {
   ASSERT_TRUE(world.perform(put("k", "slow", 1)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return !memory(w, 1).handlers.empty(); }));
   ASSERT_TRUE(world.perform(lane(1, LaneKind::Handler, 1)));
-  ASSERT_EQ(memory(world, 1).handlers.find(1)->phase, HandlerLane::Phase::Propose);
+  ASSERT_EQ(phase_of(*memory(world, 1).handlers.find(1)), CallPhase::Propose);
 
   ASSERT_TRUE(world.perform(put("k", "fast", 2)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w, 2); }));

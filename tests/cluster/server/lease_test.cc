@@ -116,7 +116,7 @@ TEST(LeaseCluster, AKeepAliveForAnExpiredLeaseWaitsForTheRevokeAndReturnsTtlZero
   ASSERT_TRUE(world.perform(sim::Submit{2, call}));
   ASSERT_TRUE(run_until(world, [](const World& w) {
     const auto* first = memory(w, 1).handlers.first();
-    return first != nullptr && first->second.phase == HandlerLane::Phase::WaitRevoked;
+    return first != nullptr && phase_of(first->second) == CallPhase::WaitRevoked;
   }));
   unhold(world, lane(1, LaneKind::Lease));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w, 2); }));

@@ -16,7 +16,7 @@ using namespace testing;
 
 class RareTransitions : public ::testing::Test {
  protected:
-  using Phase = HandlerLane::Phase;
+  using Phase = CallPhase;
 
   void start(Version version = Version::V3_6) {
     config_.version = version;
@@ -33,7 +33,7 @@ class RareTransitions : public ::testing::Test {
     EXPECT_TRUE(run_until(world_, [&](const World& w) {
       for (const auto& [no, handler] : memory(w, via).handlers) {
         out = lane(via, LaneKind::Handler, no);
-        if (handler.phase == phase) return true;
+        if (phase_of(handler) == phase) return true;
       }
       return false;
     }));
@@ -44,7 +44,7 @@ class RareTransitions : public ::testing::Test {
   Phase next_phase(const sim::RunLane& handler) {
     unhold(world_, handler);
     EXPECT_TRUE(world_.perform(handler));
-    return memory(world_, handler.member).handlers.find(handler.lane.no)->phase;
+    return phase_of(*memory(world_, handler.member).handlers.find(handler.lane.no));
   }
 
   std::string held_answer() {

@@ -86,12 +86,12 @@ std::string expected_for_lane(const server::Member& member, const server::LaneId
       {"control", "take_control"},
       {"response", "send_response"},
       {"request", "WatchStore::watch WatchStore::cancel"},
-      {"frame", "run_transport"},
+      {"frame", "transport_loop"},
       {"end", "publish_and_unlock"},
       {"send", "WatchStore::send_one"},
-      {"idle", "run_commit"},
-      {"expire", "run_tokens"},
-      {"purge", "run_purge"}};
+      {"idle", "commit_loop"},
+      {"expire", "token_loop"},
+      {"purge", "purge_loop"}};
   if (others.contains(phase)) return others.at(phase);
   const std::map<LaneKind, std::string> main_functions{
       {LaneKind::Raft, "raft_loop"},
@@ -100,6 +100,10 @@ std::string expected_for_lane(const server::Member& member, const server::LaneId
       {LaneKind::Read, "read_loop"},
       {LaneKind::SyncWatchers, "sync_watchers_loop"},
       {LaneKind::Lease, "lease_expiry_loop"},
+      {LaneKind::Snapshot, "snapshot_loop"},
+      {LaneKind::SnapReceive, "snapshot_receive_loop"},
+      {LaneKind::Versions, "versions_loop"},
+      {LaneKind::Corruption, "corruption_loop"},
       {LaneKind::Handler, "write_call read_call renew_call login_call auth_call cluster_call"}};
   if (main_functions.contains(lane.kind)) return main_functions.at(lane.kind);
   std::ranges::replace(phase, '-', '_');

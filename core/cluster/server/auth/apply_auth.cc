@@ -10,7 +10,7 @@
 //   is a transaction                do all that is in it, in both branches
 //
 // authorize_entry comes first, and then a function for each kind of request. The code is today's etcd: read
-// release_does() and has_correction() as true. ../auth_by_release.h has what older releases left unchecked, and can be
+// release_does() and has_correction() as true. auth_by_release.h has what older releases left unchecked, and can be
 // skipped.
 //
 //   from: etcd server/etcdserver/apply/apply_auth.go

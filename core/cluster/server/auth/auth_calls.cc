@@ -11,12 +11,12 @@
 //   send the token                                               Answer
 //
 // On the right are the phases that login_call cuts this into. Each is atomic, and anything can happen between two.
-// login_call runs one phase of the call numbered `no`, and returns the next. A comment "waits ..." on a case says what
-// holds that phase back: the simulator does the waiting, before it runs the phase.
 //
 // release_does() asks how the simulated release of etcd behaves. Today's has AuthStatus, and logs no passwords.
 //
 //   from: etcd server/etcdserver/v3_server.go (Authenticate, UserAdd, UserChangePassword)
+#include "server/auth/auth_calls.h"
+
 #include <string>
 
 #include "auth/bcrypt.h"
@@ -27,57 +27,74 @@ namespace orrery::server {
 
 // ---- A login
 
-NextPhase login_call(Context& context, std::uint64_t no, HandlerLane& handler) {
+std::optional<LoginPhase> login_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   const auth::AuthStore& auth = context.memory.auth;
-  switch (handler.phase) {
+  LoginCall& call = get<LoginCall>(handler.kind);
+  switch (call.phase) {
     // A member that lags would still accept an old password, so a login begins like a linearizable read.
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
+    case LoginPhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return LoginPhase::Answer;
       join_next_read_round(context, no);
-      return HandlerPhase::WaitRead;
+      return LoginPhase::WaitRead;
 
-    case HandlerPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error
-      return handler.error ? HandlerPhase::Answer : HandlerPhase::CheckPassword;
+    case LoginPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error
+      return handler.error ? LoginPhase::Answer : LoginPhase::CheckPassword;
 
-    case HandlerPhase::CheckPassword: {  // waits while the backend commits
+    case LoginPhase::CheckPassword: {  // waits while the backend commits
       const auto& request = get<rpc::AuthenticateRequest>(get<rpc::AuthRequest>(handler.request));
       const auto revision = auth.check_password(request.name, request.password);
       if (!revision) return refuse(handler, revision.error());
-      handler.password_revision = *revision;
-      handler.after_apply = HandlerPhase::Confirm;
-      return HandlerPhase::Propose;  // and WaitApply, as for a write
+      call.password_revision = *revision;
+      return LoginPhase::Propose;
     }
+
+    case LoginPhase::Propose:  // waits for a leader, or the deadline
+      if (!propose(context, no, handler, handler.request)) return LoginPhase::Answer;
+      return LoginPhase::WaitApply;
+
+    case LoginPhase::WaitApply:  // runs only at the deadline; wake_handler leads to Confirm
+      return refuse(handler, stop_waiting(context, handler));
 
     // A new password may have got into the log ahead of our entry. The old one would then have bought a valid token,
     // which the client must never see.
-    case HandlerPhase::Confirm: {
+    case LoginPhase::Confirm: {
+      const std::uint64_t password_revision = call.password_revision.value_or(0);
       /// True if the auth revision has not changed since the password was checked.
-      const bool is_current = handler.password_revision == auth.revision();
-      return is_current ? HandlerPhase::Answer : HandlerPhase::CheckPassword;
+      const bool is_current = password_revision == auth.revision();
+      return is_current ? LoginPhase::Answer : LoginPhase::CheckPassword;
     }
 
-    case HandlerPhase::Answer: send_answer(context, handler); return kDone;
-
-    default: return shared_phase(context, no, handler);
+    case LoginPhase::Answer: send_answer(context, handler); break;
   }
+  return kDone;
 }
 
 // ---- Users and roles
 
 // These calls are proposed like a put, even those that only read, and are authorized when they are applied.
-NextPhase auth_call(Context& context, std::uint64_t no, HandlerLane& handler) {
-  switch (handler.phase) {
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
+std::optional<AuthPhase> auth_call(Context& context, std::uint64_t no, HandlerLane& handler) {
+  const AuthCall& call = get<AuthCall>(handler.kind);
+  switch (call.phase) {
+    case AuthPhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return AuthPhase::Answer;
       if (!context.release_does(Change::AuthStatusExists) &&
           holds_alternative<rpc::AuthStatusRequest>(get<rpc::AuthRequest>(handler.request))) {
         return refuse(handler,
                       {Errc::Unmapped, "unknown method AuthStatus for service etcdserverpb.Auth"});
       }
-      return propose_unless_overloaded(context, handler);
+      if (!apply_keeps_up(context)) return refuse(handler, Errc::TooManyRequests);
+      return AuthPhase::Propose;
 
-    default: return shared_phase(context, no, handler);
+    case AuthPhase::Propose:  // waits for a leader, or the deadline
+      if (!propose(context, no, handler, handler.request)) return AuthPhase::Answer;
+      return AuthPhase::WaitApply;
+
+    case AuthPhase::WaitApply:  // runs only at the deadline; wake_handler leads to Answer
+      return refuse(handler, stop_waiting(context, handler));
+
+    case AuthPhase::Answer: send_answer(context, handler); break;
   }
+  return kDone;
 }
 
 // ---- What goes into the log

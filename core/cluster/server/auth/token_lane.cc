@@ -4,7 +4,7 @@
 
 namespace orrery::server {
 
-void run_tokens(Context& context) {
+void token_loop(Context& context) {
   context.memory.auth.expire_tokens(context.now());
   context.memory.token_lane.next = next_tick_after(context.now(), seconds(1));
 }

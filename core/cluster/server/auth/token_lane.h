@@ -19,7 +19,7 @@ struct TokenLane {
 };
 
 // Runs one round.
-void run_tokens(Context& context);
+void token_loop(Context& context);
 // Tells the simulator when the next round is due. It skips those that would find nothing.
 Readiness token_readiness(const ConstContext& context);
 

@@ -13,27 +13,27 @@ namespace orrery::server {
 namespace {
 
 // Reports whether the handler is only waiting, so that canceling its call can end it at once.
-bool is_cancelable(HandlerPhase phase) {
+bool is_cancelable(CallPhase phase) {
   switch (phase) {
-    case HandlerPhase::Propose:
-    case HandlerPhase::WaitApply:
-    case HandlerPhase::WaitRevoked:
-    case HandlerPhase::Forward:
-    case HandlerPhase::WaitPeer:
-    case HandlerPhase::WaitLeader: return true;
-    case HandlerPhase::Admit:
-    case HandlerPhase::CatchUp:
-    case HandlerPhase::WaitRead:
-    case HandlerPhase::Serve:
-    case HandlerPhase::Read:
-    case HandlerPhase::CheckPassword:
-    case HandlerPhase::Confirm:
-    case HandlerPhase::Renew:
-    case HandlerPhase::Refresh:
-    case HandlerPhase::Defrag:
-    case HandlerPhase::SnapshotCommit:
-    case HandlerPhase::SnapshotSend:
-    case HandlerPhase::Answer: return false;
+    case CallPhase::Propose:
+    case CallPhase::WaitApply:
+    case CallPhase::WaitRevoked:
+    case CallPhase::Forward:
+    case CallPhase::WaitPeer:
+    case CallPhase::WaitLeader: return true;
+    case CallPhase::Admit:
+    case CallPhase::CatchUp:
+    case CallPhase::WaitRead:
+    case CallPhase::Serve:
+    case CallPhase::Read:
+    case CallPhase::CheckPassword:
+    case CallPhase::Confirm:
+    case CallPhase::Renew:
+    case CallPhase::Refresh:
+    case CallPhase::Defrag:
+    case CallPhase::SnapshotCommit:
+    case CallPhase::SnapshotSend:
+    case CallPhase::Answer: return false;
   }
   return false;
 }
@@ -43,11 +43,11 @@ void cancel_call(Context& context, const Address& client, std::uint64_t call) {
   VolatileState& memory = context.memory;
   for (const auto& [no, known] : memory.handlers) {
     if (known.client != client || known.call != call) continue;
-    if (!is_cancelable(known.phase)) return;
+    if (!is_cancelable(phase_of(known))) return;
     HandlerLane& handler = *memory.handlers.edit(no);
-    if (handler.phase == HandlerPhase::WaitApply) memory.waiters.erase(handler.request_id);
-    resume_handler(context.member, no, refuse(handler, Errc::Canceled));
-    return;
+    if (phase_of(handler) == CallPhase::WaitApply) memory.waiters.erase(handler.request_id);
+    refuse(handler, Errc::Canceled);
+    return resume_at_answer(context.member, no);
   }
 }
 
@@ -57,10 +57,11 @@ bool expire_call(Member& member, const Address& client, std::uint64_t call) {
   const Behavior& behavior = member.behavior();
   if (!behavior.has_correction(Correction::ExpiredCallsAreNotProposed)) return false;
   for (const auto& [no, known] : member.running().handlers) {
-    if (known.client != client || known.call != call || known.phase != HandlerPhase::Propose)
+    if (known.client != client || known.call != call || phase_of(known) != CallPhase::Propose)
       continue;
     HandlerLane& handler = *member.edit_running().handlers.edit(no);
-    resume_handler(member, no, refuse(handler, Errc::Timeout));
+    refuse(handler, Errc::Timeout);
+    resume_at_answer(member, no);
     return true;
   }
   return false;

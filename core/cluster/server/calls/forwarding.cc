@@ -32,38 +32,23 @@ Errc why_not_forwarded(const Context& context) {
   return context.memory.seen_leader == NodeId(0) ? Errc::NoLeader : Errc::Timeout;
 }
 
-// This member has become the leader itself while the call waited.
-HandlerPhase serve_as_new_leader(Context& context, std::uint64_t no, HandlerLane& handler) {
-  const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);
-  if (lease == nullptr) return HandlerPhase::Admit;
-  if (!holds_alternative<rpc::LeaseKeepAliveRequest>(*lease)) return HandlerPhase::Serve;
-  if (context.memory.lessor.is_primary()) {
-    begin_renewal(context, no, handler);
-    return HandlerPhase::Renew;
-  }
-  // A new leader cannot renew leases until its lessor is promoted, so it tries again later.
-  handler.forwarded_to = {};
-  handler.retry_at = context.now() + kAskAgain.value();
-  return HandlerPhase::WaitPeer;
-}
-
 // etcd waits for its one HTTP request until that fails, or until the call's deadline. A leader that is paused or
 // silently partitioned makes it do neither, so the call does not reach the successor, and a lease can expire meanwhile.
-bool is_request_open(const Context& context, const HandlerLane& handler) {
+bool is_request_open(const Context& context, const LeaderWait& wait) {
   if (!context.has_correction(Correction::ForwardedCallsAwaitAnswer)) return false;
-  const std::uint32_t asked = handler.forwarded_to.no;
+  const std::uint32_t asked = wait.forwarded_to.no;
   /// True if the call was forwarded to a member that is paused or silently partitioned.
   return asked != 0 && context.effects.stream_between(context.member.no(), asked).hangs;
 }
 
-HandlerPhase send_to_leader(Context& context, std::uint64_t no, HandlerLane& handler) {
-  handler.dials_until.reset();
-  handler.retry_at = context.now() + kAskAgain.value();
-  if (handler.forwarded_to.no != 0) {  // its address is known
-    context.send(handler.forwarded_to, Channel::Calls,
+void send_to_leader(Context& context, std::uint64_t no, const HandlerLane& handler,
+                    LeaderWait& wait) {
+  wait.dials_until.reset();
+  wait.retry_at = context.now() + kAskAgain.value();
+  if (wait.forwarded_to.no != 0) {  // its address is known
+    context.send(wait.forwarded_to, Channel::Calls,
                  CallRequest{.call = no, .request = handler.request, .token = {}});
   }
-  return HandlerPhase::WaitPeer;
 }
 
 // ---- A leader behind a silent partition
@@ -81,39 +66,40 @@ bool must_wait_for_connection(const Context& context, const Address& leader) {
          !context.effects.has_idle_connection(context.member.no(), leader.no);
 }
 
-HandlerPhase await_connection(const Context& context, HandlerLane& handler) {
+void await_connection(const Context& context, const HandlerLane& handler, LeaderWait& wait) {
   constexpr Nanos kSynTimeout = seconds(1);  // until TCP sends its SYN again
-  handler.retry_at =
-      std::min({context.now() + kSynTimeout.value(), *handler.dials_until, handler.deadline});
-  return HandlerPhase::WaitPeer;
+  wait.retry_at =
+      std::min({context.now() + kSynTimeout.value(), *wait.dials_until, handler.deadline});
 }
 
-HandlerPhase begin_dial(const Context& context, HandlerLane& handler) {
+void begin_dial(const Context& context, const HandlerLane& handler, LeaderWait& wait) {
   const Nanos dial_timeout = seconds(1) + context.settings().raft.election_timeout().value();
-  handler.dials_until = context.now() + dial_timeout.value();
-  return await_connection(context, handler);
+  wait.dials_until = context.now() + dial_timeout.value();
+  await_connection(context, handler, wait);
 }
 
-HandlerPhase continue_dial(Context& context, std::uint64_t no, HandlerLane& handler) {
+void continue_dial(Context& context, std::uint64_t no, const HandlerLane& handler,
+                   LeaderWait& wait) {
   constexpr Nanos kPauseAfterFailure = millis(50);
-  if (context.now() >= *handler.dials_until) {
-    handler.dials_until.reset();
-    handler.forwarded_to = {};
-    handler.retry_at = context.now() + kPauseAfterFailure.value();
-    return HandlerPhase::WaitPeer;
+  if (context.now() >= *wait.dials_until) {
+    wait.dials_until.reset();
+    wait.forwarded_to = {};
+    wait.retry_at = context.now() + kPauseAfterFailure.value();
+    return;
   }
-  if (drops_packets(context, handler.forwarded_to)) return await_connection(context, handler);
-  return send_to_leader(context, no, handler);
+  if (drops_packets(context, wait.forwarded_to)) return await_connection(context, handler, wait);
+  send_to_leader(context, no, handler, wait);
 }
 
 // ---- No leader
 
 // Nothing wakes a call that has found no leader. It sleeps for an election timeout, and then looks again.
-Nanos next_look_for_leader(const Context& context, const HandlerLane& handler) {
+Nanos next_look_for_leader(const Context& context, const HandlerLane& handler,
+                           const LeaderWait& wait) {
   if (!context.has_correction(Correction::ForwardingSleepsWithoutLeader)) return context.now();
   const Settings& settings = context.settings();
   const Nanos first_look =
-      std::max(handler.deadline - settings.calls.request_timeout.value(), handler.retry_at);
+      std::max(handler.deadline - settings.calls.request_timeout.value(), wait.retry_at);
   const std::int64_t without_leader = context.memory.leader_since - first_look;
   if (without_leader <= 0) return context.now();
   const std::int64_t nap = settings.raft.election_timeout().value();
@@ -123,26 +109,41 @@ Nanos next_look_for_leader(const Context& context, const HandlerLane& handler) {
 
 }  // namespace
 
-HandlerPhase forward(Context& context, std::uint64_t no, HandlerLane& handler) {
-  if (context.now() >= handler.deadline) return refuse(handler, why_not_forwarded(context));
-  if (handler.dials_until) return continue_dial(context, no, handler);
-  if (is_request_open(context, handler)) {
-    handler.retry_at = std::min(context.now() + kAskAgain.value(), handler.deadline);
-    return HandlerPhase::WaitPeer;
+Forwarding forward(Context& context, std::uint64_t no, HandlerLane& handler, LeaderWait& wait) {
+  if (context.now() >= handler.deadline) {
+    refuse(handler, why_not_forwarded(context));
+    return Forwarding::TimedOut;
   }
-  if (const Nanos look = next_look_for_leader(context, handler); look > context.now()) {
-    handler.forwarded_to = {};
-    handler.retry_at = look;
-    return HandlerPhase::WaitPeer;
+  if (wait.dials_until) {
+    continue_dial(context, no, handler, wait);
+    return Forwarding::Waits;
   }
-  if (is_leader(context.memory)) return serve_as_new_leader(context, no, handler);
-  handler.forwarded_to = member_address(number_of(context.member, context.memory.seen_leader));
-  if (must_wait_for_connection(context, handler.forwarded_to)) return begin_dial(context, handler);
-  return send_to_leader(context, no, handler);
+  if (is_request_open(context, wait)) {
+    wait.retry_at = std::min(context.now() + kAskAgain.value(), handler.deadline);
+    return Forwarding::Waits;
+  }
+  if (const Nanos look = next_look_for_leader(context, handler, wait); look > context.now()) {
+    wait.forwarded_to = {};
+    wait.retry_at = look;
+    return Forwarding::Waits;
+  }
+  if (is_leader(context.memory)) return Forwarding::NotNeeded;
+  wait.forwarded_to = member_address(number_of(context.member, context.memory.seen_leader));
+  if (must_wait_for_connection(context, wait.forwarded_to)) {
+    begin_dial(context, handler, wait);
+  } else {
+    send_to_leader(context, no, handler, wait);
+  }
+  return Forwarding::Waits;
+}
+
+void try_again_later(const Context& context, LeaderWait& wait) {
+  wait.forwarded_to = {};
+  wait.retry_at = context.now() + kAskAgain.value();
 }
 
 Readiness forward_readiness(const ConstContext& context, const HandlerLane& handler) {
-  if (handler.dials_until) return kReady;
+  if (leader_wait_of(handler)->dials_until) return kReady;
   const bool has_leader = context.memory.seen_leader != NodeId(0);
   /// True if a leader is known.
   if (has_leader) return kReady;
@@ -151,8 +152,10 @@ Readiness forward_readiness(const ConstContext& context, const HandlerLane& hand
 
 // The answer moves the handler out of WaitPeer. Until it comes, only the time to ask again can run it.
 Readiness peer_answer_readiness(const HandlerLane& handler) {
-  /// Go on only if the leader has answered. The call went to member `handler.forwarded_to.no`.
-  if (handler.phase == HandlerPhase::WaitPeer) return ready_at(handler.retry_at);
+  const LeaderWait& wait = *leader_wait_of(handler);
+  const bool has_answer = phase_of(handler) != CallPhase::WaitPeer;
+  /// Go on only if the leader has answered. No answer counts but that of `wait.forwarded_to.no`.
+  if (!has_answer) return ready_at(wait.retry_at);
   return kReady;
 }
 
@@ -160,14 +163,12 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   if ((answer.call & kVersionsCall) != 0) return receive_version(context, from, answer);
   if ((answer.call & kCorruptionCall) != 0) return receive_hash(context, from, answer);
   HandlerLane* handler = context.memory.handlers.edit(answer.call);
-  if (handler == nullptr || handler->phase != HandlerPhase::WaitPeer ||
-      handler->forwarded_to != from) {
-    return;
-  }
+  if (handler == nullptr || phase_of(*handler) != CallPhase::WaitPeer) return;
+  if (leader_wait_of(*handler)->forwarded_to != from) return;
   // That member is no longer the leader. The next retry goes to its successor.
   if (answer.error && answer.error->code == Errc::NotLeader) return;
   if (was_apply_behind(context, *handler, answer)) return;
-  resume_handler(context.member, answer.call, HandlerPhase::Answer);
+  resume_at_answer(context.member, answer.call);
   handler->error = answer.error;
   if (answer.error) return;
   const std::int64_t revision = revision_to_report(context, *handler);

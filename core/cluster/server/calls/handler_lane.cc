@@ -6,50 +6,65 @@
 #include "base/assert.h"
 #include "mvcc/request.h"
 #include "server/calls/handler_parts.h"
+#include "server/calls/request_checks.h"
 
 namespace orrery::server {
 
 // -- Choosing the main function
 
 CallKind kind_of_call(const rpc::Request& request) {
-  if (holds_alternative<rpc::RangeRequest>(request)) return CallKind::Read;
-  if (const auto* txn = get_if<rpc::TxnRequest>(&request))
-    return mvcc::is_read_only(*txn) ? CallKind::Read : CallKind::Write;
-  if (is_kv(request)) return CallKind::Write;
+  if (holds_alternative<rpc::RangeRequest>(request)) return ReadCall{};
+  const auto* txn = get_if<rpc::TxnRequest>(&request);
+  if (txn != nullptr && mvcc::is_read_only(*txn)) return ReadCall{};
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
-    if (holds_alternative<rpc::LeaseKeepAliveRequest>(*lease)) return CallKind::Renewal;
-    const bool is_query = holds_alternative<rpc::LeaseTimeToLiveRequest>(*lease) ||
-                          holds_alternative<rpc::LeaseLeasesRequest>(*lease);
-    // A lease's grant and its revocation go through the log like a put.
-    return is_query ? CallKind::LeaseQuery : CallKind::Write;
+    if (holds_alternative<rpc::LeaseKeepAliveRequest>(*lease)) return RenewCall{};
+    if (holds_alternative<rpc::LeaseTimeToLiveRequest>(*lease)) return LeaseQueryCall{};
+    if (holds_alternative<rpc::LeaseLeasesRequest>(*lease)) return LeaseQueryCall{};
   }
-  if (const auto* auth = get_if<rpc::AuthRequest>(&request))
-    return holds_alternative<rpc::AuthenticateRequest>(*auth) ? CallKind::Login : CallKind::Auth;
-  return holds_alternative<rpc::ClusterRequest>(request) ? CallKind::Cluster
-                                                         : CallKind::Maintenance;
+  if (const auto* auth = get_if<rpc::AuthRequest>(&request)) {
+    if (holds_alternative<rpc::AuthenticateRequest>(*auth)) return LoginCall{};
+    return AuthCall{};
+  }
+  if (holds_alternative<rpc::ClusterRequest>(request)) return ClusterCall{};
+  if (holds_alternative<rpc::MaintenanceRequest>(request)) return MaintenanceCall{};
+  return WriteCall{};  // a lease's grant and its revocation go through the log like a put
 }
+
+namespace {
+
+// The handler is looked up again, because its phase may have started another one, which can move it.
+template <class Kind>
+void store_phase(Context& context, std::uint64_t no, std::optional<typename Kind::Phase> next) {
+  if (next) {
+    get<Kind>(context.memory.handlers.edit(no)->kind).phase = *next;
+  } else {
+    context.memory.handlers.erase(no);
+  }
+}
+
+}  // namespace
 
 void run_handler(Context& context, std::uint64_t no) {
   HandlerLane* handler = context.memory.handlers.edit(no);
   check(handler != nullptr, "the handler is there");
   context.touch_handler(no);
-  NextPhase next;
-  switch (kind_of_call(handler->request)) {
-    case CallKind::Write: next = write_call(context, no, *handler); break;
-    case CallKind::Read: next = read_call(context, no, *handler); break;
-    case CallKind::Renewal: next = renew_call(context, no, *handler); break;
-    case CallKind::Login: next = login_call(context, no, *handler); break;
-    case CallKind::Auth: next = auth_call(context, no, *handler); break;
-    case CallKind::LeaseQuery: next = lease_query_call(context, no, *handler); break;
-    case CallKind::Cluster: next = cluster_call(context, no, *handler); break;
-    case CallKind::Maintenance: next = maintenance_call(context, no, *handler); break;
+  if (holds_alternative<WriteCall>(handler->kind)) {
+    store_phase<WriteCall>(context, no, write_call(context, no, *handler));
+  } else if (holds_alternative<ReadCall>(handler->kind)) {
+    store_phase<ReadCall>(context, no, read_call(context, no, *handler));
+  } else if (holds_alternative<RenewCall>(handler->kind)) {
+    store_phase<RenewCall>(context, no, renew_call(context, no, *handler));
+  } else if (holds_alternative<LoginCall>(handler->kind)) {
+    store_phase<LoginCall>(context, no, login_call(context, no, *handler));
+  } else if (holds_alternative<AuthCall>(handler->kind)) {
+    store_phase<AuthCall>(context, no, auth_call(context, no, *handler));
+  } else if (holds_alternative<LeaseQueryCall>(handler->kind)) {
+    store_phase<LeaseQueryCall>(context, no, lease_query_call(context, no, *handler));
+  } else if (holds_alternative<ClusterCall>(handler->kind)) {
+    store_phase<ClusterCall>(context, no, cluster_call(context, no, *handler));
+  } else {
+    store_phase<MaintenanceCall>(context, no, maintenance_call(context, no, *handler));
   }
-  if (next == kDone) {
-    context.memory.handlers.erase(no);
-    return;
-  }
-  // The phase may have started another handler, which can move this one.
-  context.memory.handlers.edit(no)->phase = *next;
 }
 
 // -- The start of every call
@@ -75,23 +90,24 @@ bool admit(Context& context, std::uint64_t no, HandlerLane& handler) {
 
 // -- The end of every call
 
-void resume_handler(Member& member, std::uint64_t no, HandlerPhase next) {
-  member.edit_running().handlers.edit(no)->phase = next;
-  member.touch({.kind = LaneKind::Handler, .no = no});
-}
-
-HandlerPhase answer(HandlerLane& handler, rpc::Response response) {
+ToAnswer answer(HandlerLane& handler, rpc::Response response) {
   handler.response = std::move(response);
-  return HandlerPhase::Answer;
+  return {};
 }
 
-HandlerPhase refuse(HandlerLane& handler, Error error) {
+ToAnswer refuse(HandlerLane& handler, Error error) {
   handler.error = std::move(error);
-  return HandlerPhase::Answer;
+  return {};
 }
 
-HandlerPhase refuse(HandlerLane& handler, Errc why) {
+ToAnswer refuse(HandlerLane& handler, Errc why) {
   return refuse(handler, fail(why).value());
+}
+
+void resume_at_answer(Member& member, std::uint64_t no) {
+  HandlerLane& handler = *member.edit_running().handlers.edit(no);
+  visit([](auto& call) { call.phase = ToAnswer(); }, handler.kind);
+  member.touch({.kind = LaneKind::Handler, .no = no});
 }
 
 rpc::ResponseHeader header(const Context& context, std::int64_t revision) {
@@ -130,25 +146,7 @@ void send_answer(Context& context, HandlerLane& handler) {
       CallAnswer{.call = handler.call, .error = handler.error, .response = handler.response});
 }
 
-// -- The phases that several kinds of call pass through
-
-NextPhase shared_phase(Context& context, std::uint64_t no, HandlerLane& handler) {
-  switch (handler.phase) {
-    case HandlerPhase::CatchUp:  // waits for the apply loop, or for a second
-      return end_catch_up(context, no, handler);
-
-    case HandlerPhase::Forward:  // waits for a leader, or the deadline
-      return forward(context, no, handler);
-
-    // Normally the leader's answer ends this wait (receive_peer_answer). The case runs if it is time to ask again.
-    case HandlerPhase::WaitPeer: return HandlerPhase::Forward;
-
-    // Every call proposes and answers as a write does. Once its entry is applied, it goes on at `after_apply`.
-    default: return write_call(context, no, handler);
-  }
-}
-
-// -- What each phase waits for
+// -- What each phase waits for. A phase of one name waits for the same thing in every kind of call.
 
 namespace {
 
@@ -165,35 +163,36 @@ bool token_can_be_known(const ConstContext& context, const HandlerLane& handler)
 
 Readiness handler_readiness(const ConstContext& context, const HandlerLane& handler) {
   if (reads_backend(handler) && !may_begin_read(context)) return kBlocked;
-  switch (handler.phase) {
-    case HandlerPhase::Admit:
+  switch (phase_of(handler)) {
+    case CallPhase::Admit:
       if (handler.is_of_client() && !client_port_is_open(context))
         return ready_at(handler.deadline);
       return ready_if(token_can_be_known(context, handler));
 
-    case HandlerPhase::WaitRead:
+    case CallPhase::WaitRead:
       /// Go on only if the read lane has released this reader.
       if (!handler.woken) return kBlocked;
       return kReady;
 
-    case HandlerPhase::Propose: return propose_readiness(context, handler);
-    case HandlerPhase::WaitApply: return outcome_readiness(context, handler);
-    case HandlerPhase::Renew: return renew_readiness(context, handler);
-    case HandlerPhase::WaitRevoked: return wait_revoked_readiness(context, handler);
-    case HandlerPhase::Forward: return forward_readiness(context, handler);
-    case HandlerPhase::WaitPeer: return peer_answer_readiness(handler);
-    case HandlerPhase::CatchUp: return catch_up_readiness(context, handler);
-    case HandlerPhase::WaitLeader: return ready_at(handler.retry_at);
-    case HandlerPhase::Defrag: return readiness(context, *handler.defrag);
-    case HandlerPhase::SnapshotCommit: return snapshot_commit_readiness(context, handler);
+    case CallPhase::Propose: return propose_readiness(context, handler);
+    case CallPhase::WaitApply: return outcome_readiness(context, handler);
+    case CallPhase::Renew: return renew_readiness(context, handler);
+    case CallPhase::WaitRevoked: return wait_revoked_readiness(context, handler);
+    case CallPhase::Forward: return forward_readiness(context, handler);
+    case CallPhase::WaitPeer: return peer_answer_readiness(handler);
+    case CallPhase::CatchUp: return catch_up_readiness(context, *leader_wait_of(handler));
+    case CallPhase::WaitLeader: return ready_at(get<MaintenanceCall>(handler.kind).next_look);
+    case CallPhase::Defrag: return readiness(context, *defrag_of(handler));
+    case CallPhase::SnapshotCommit:
+      return snapshot_commit_readiness(context, get<MaintenanceCall>(handler.kind));
 
-    case HandlerPhase::Serve:
-    case HandlerPhase::Read:
-    case HandlerPhase::CheckPassword:
-    case HandlerPhase::Confirm:
-    case HandlerPhase::Refresh:
-    case HandlerPhase::SnapshotSend:
-    case HandlerPhase::Answer: return kReady;
+    case CallPhase::Serve:
+    case CallPhase::Read:
+    case CallPhase::CheckPassword:
+    case CallPhase::Confirm:
+    case CallPhase::Refresh:
+    case CallPhase::SnapshotSend:
+    case CallPhase::Answer: return kReady;
   }
   return kBlocked;
 }
@@ -201,18 +200,17 @@ Readiness handler_readiness(const ConstContext& context, const HandlerLane& hand
 // etcd opens a read tx even to put the revision into a response's header, which only the Cluster service omits.
 // from: etcd server/storage/mvcc/kv_view.go (Rev)
 bool reads_backend(const HandlerLane& handler) {
-  const rpc::Request& request = handler.request;
   if (!handler.is_of_client()) return false;
-  if (handler.phase == HandlerPhase::Admit) {
-    return lease_request<rpc::LeaseKeepAliveRequest>(request) != nullptr;
-  }
-  if (handler.phase == HandlerPhase::Answer && !handler.error) {
+  const rpc::Request& request = handler.request;
+  const CallPhase phase = phase_of(handler);
+  if (phase == CallPhase::Admit) return holds_alternative<RenewCall>(handler.kind);
+  if (phase == CallPhase::Answer && !handler.error) {
     return holds_alternative<rpc::AuthRequest>(request) ||
            lease_request<rpc::LeaseTimeToLiveRequest>(request) != nullptr ||
            maintenance_request<rpc::AlarmRequest>(request) != nullptr;
   }
-  return handler.phase == HandlerPhase::CheckPassword ||
-         (handler.phase == HandlerPhase::Serve && !holds_alternative<rpc::ClusterRequest>(request));
+  if (phase == CallPhase::Serve) return !holds_alternative<ClusterCall>(handler.kind);
+  return phase == CallPhase::CheckPassword;
 }
 
 }  // namespace orrery::server

@@ -10,20 +10,20 @@ std::uint64_t begin_own_call(Context& context, rpc::Request request) {
   const std::uint64_t no = context.memory.next_handler++;
   HandlerLane handler;
   handler.client = member_address(0);
+  handler.kind = kind_of_call(request);
   handler.request = std::move(request);
   context.memory.handlers.put(no, std::move(handler));
   context.touch_handler(no);
   return no;
 }
 
-void raise_no_space(Context& context, std::uint64_t wakes) {
+void raise_no_space(Context& context, std::uint64_t request_id) {
   const std::uint64_t own = begin_own_call(
       context, rpc::MaintenanceRequest(rpc::AlarmRequest{
                    rpc::AlarmAction::Activate, context.member.id(), rpc::AlarmType::NoSpace}));
-  context.memory.handlers.edit(own)->wakes = wakes;
+  get<MaintenanceCall>(context.memory.handlers.edit(own)->kind).over_quota_request = request_id;
 }
 
-// Tells the lane that began the call that it is over.
 void end_own_call(Context& context, const HandlerLane& handler) {
   if (lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr) {
     --context.memory.lease_lane.workers;
@@ -35,7 +35,9 @@ void end_own_call(Context& context, const HandlerLane& handler) {
   const bool has_failed = handler.error && handler.error->code != Errc::Compacted;
   if (has_failed && holds_alternative<rpc::CompactionRequest>(handler.request))
     retry_compaction(context);
-  if (handler.wakes != 0) wake_handler(context, handler.wakes, fail(Errc::NoSpace).value(), {});
+  const auto* alarm = get_if<MaintenanceCall>(&handler.kind);
+  if (alarm != nullptr && alarm->over_quota_request != 0)
+    wake_handler(context, alarm->over_quota_request, fail(Errc::NoSpace).value(), {});
 }
 
 }  // namespace orrery::server

@@ -7,55 +7,60 @@
 //   any user may    use leases, and look at the members, the alarms and a member's status
 //   only root may   compact, change the membership, and do all other maintenance, such as taking a backup
 //
-// A call that reaches a lease's keys also needs the permission for those. Validity comes first when a call is checked,
-// but after auth in this file, since the two have nothing to do with each other.
+// A call that reaches a lease's keys also needs the permission for those.
 //
-// The code is today's etcd: read release_does() and has_correction() as true. What older releases did instead is in
-// the last section and in ../auth_by_release.h, and can be skipped.
+// The code is today's etcd, so read release_does() as true. What older releases did instead is in the last section and
+// in auth/auth_by_release.h, and can be skipped.
 //
 //   from: etcd server/etcdserver/api/v3rpc (key.go, maintenance.go, member.go), v3_server.go (checkLeaseRenew)
+#include "server/calls/request_checks.h"
+
 #include "mvcc/request.h"
 #include "server/auth/auth_by_release.h"
-#include "server/calls/handler_parts.h"
+#include "server/legacy/old_checks.h"
 #include "server/writes/apply_parts.h"
 
 namespace orrery::server {
 
-namespace {
-
-Result<void> identify(Context& context, HandlerLane& handler);
-Result<void> may_call(const Context& context, const auth::AuthInfo& user,
-                      const rpc::Request& request);
-Result<void> validate_call(Context& context, HandlerLane& handler);
-bool older_release_skips_lease_keys(const Context& context, const rpc::Request& request);
-Result<void> identify_in_earlier_orrery(Context& context, HandlerLane& handler);
-
-}  // namespace
-
 Result<void> check_call(Context& context, HandlerLane& handler) {
-  if (const auto valid = validate_call(context, handler); !valid) return valid;
+  if (!context.has_correction(Correction::ValidationPrecedesAuthentication))
+    return old_check_call(context, handler);
+  if (const auto served = check_learner(context, handler); !served) return served;
+  if (const auto valid = validate_call(context, handler.request); !valid) return valid;
   if (const auto identified = identify(context, handler); !identified) return identified;
   return may_call(context, handler.user, handler.request);
 }
 
+// ---- Is it valid?
+
 namespace {
+
+// A learner is still catching up, so it serves only calls that may return stale data.
+bool is_served_by_learners(const Context& context, const rpc::Request& request) {
+  if (const auto* range = get_if<rpc::RangeRequest>(&request)) return range->serializable;
+  const bool is_backup = maintenance_request<rpc::SnapshotRequest>(request) != nullptr;
+  if (context.release_does(Change::LearnersServeSnapshots) && is_backup) return true;
+  return maintenance_request<rpc::StatusRequest>(request) != nullptr;
+}
+
+}  // namespace
+
+Result<void> check_learner(const Context& context, const HandlerLane& handler) {
+  if (!handler.is_of_client() || !context.memory.membership.is_learner(context.member.id()))
+    return {};
+  /// Go on only if a learner may serve this call.
+  if (!is_served_by_learners(context, handler.request)) return fail(Errc::NotForLearner);
+  return {};
+}
+
+Result<void> validate_call(const Context& context, const rpc::Request& request) {
+  if (!fits_quota(context, request)) return fail(Errc::NoSpace);
+  return mvcc::validate(request, context.settings().calls.max_txn_ops);
+}
 
 // ---- Who is calling?
 
-bool reads_token(const Context& context, const HandlerLane& handler);
-Result<void> identify_member(const Context& context, HandlerLane& handler);
-
-// Sets `handler.user`, which goes into the call's entry. The entry does not carry the token.
-Result<void> identify(Context& context, HandlerLane& handler) {
-  if (!reads_token(context, handler)) return {};
-  if (!handler.is_of_client()) return identify_member(context, handler);
-  if (handler.token.empty()) return {};  // the call has no user, and fails any check that needs one
-  const auto user = context.memory.auth.info_of(handler.token, context.token_clock());
-  /// Go on only if the auth token is valid.
-  if (!user.has_value()) return fail(Errc::InvalidAuthToken);
-  handler.user = *user;
-  return {};
-}
+namespace {
 
 bool reads_token(const Context& context, const HandlerLane& handler) {
   const auto* login = get_if<rpc::AuthenticateRequest>(get_if<rpc::AuthRequest>(&handler.request));
@@ -81,7 +86,25 @@ Result<void> identify_member(const Context& context, HandlerLane& handler) {
   return {};
 }
 
+}  // namespace
+
+// Sets `handler.user`, which goes into the call's entry. The entry does not carry the token.
+Result<void> identify(Context& context, HandlerLane& handler) {
+  if (!reads_token(context, handler)) return {};
+  if (!handler.is_of_client()) return identify_member(context, handler);
+  if (handler.token.empty()) return {};  // the call has no user, and fails any check that needs one
+  const auto user = context.memory.auth.info_of(handler.token, context.token_clock());
+  /// Go on only if the auth token is valid.
+  if (!user.has_value()) return fail(Errc::InvalidAuthToken);
+  handler.user = *user;
+  return {};
+}
+
 // ---- May they?
+
+namespace {
+
+bool older_release_skips_lease_keys(const Context& context, const rpc::Request& request);
 
 // Returns who may make the call, by the table at the top of this file.
 Clearance clearance_for(const rpc::Request& request) {
@@ -103,22 +126,6 @@ Clearance clearance_for(const rpc::Request& request) {
   return Clearance::Anyone;  // for now: it is authorized later
 }
 
-Result<void> may_reach_lease_keys(const Context& context, const auth::AuthInfo& user,
-                                  const rpc::Request& request);
-
-Result<void> may_call(const Context& context, const auth::AuthInfo& user,
-                      const rpc::Request& request) {
-  const Clearance needed =
-      older_release_clearance(context, request).value_or(clearance_for(request));
-  if (needed == Clearance::Root) return require_root(context, user);
-  if (needed == Clearance::AnyUser) {
-    if (const auto known = require_user(context, user); !known) return known;
-  }
-  return may_reach_lease_keys(context, user, request);
-}
-
-// ---- The keys of a lease
-//
 // Three lease calls reach keys without going through the log, so their keys are checked here too. Root skips that
 // check, as it does in a revocation (auth/apply_auth.cc).
 
@@ -158,28 +165,22 @@ Result<void> may_reach_lease_keys(const Context& context, const auth::AuthInfo& 
   return {};
 }
 
-// ---- Is it valid? This has nothing to do with auth.
+}  // namespace
 
-// A learner is still catching up, so it serves only calls that may return stale data.
-bool is_served_by_learners(const Context& context, const rpc::Request& request) {
-  if (const auto* range = get_if<rpc::RangeRequest>(&request)) return range->serializable;
-  const bool is_backup = maintenance_request<rpc::SnapshotRequest>(request) != nullptr;
-  if (context.release_does(Change::LearnersServeSnapshots) && is_backup) return true;
-  return maintenance_request<rpc::StatusRequest>(request) != nullptr;
-}
-
-Result<void> validate_call(Context& context, HandlerLane& handler) {
-  const rpc::Request& request = handler.request;
-  if (handler.is_of_client() && context.memory.membership.is_learner(context.member.id())) {
-    /// Go on only if a learner may serve this call.
-    if (!is_served_by_learners(context, request)) return fail(Errc::NotForLearner);
+Result<void> may_call(const Context& context, const auth::AuthInfo& user,
+                      const rpc::Request& request) {
+  const Clearance needed =
+      older_release_clearance(context, request).value_or(clearance_for(request));
+  if (needed == Clearance::Root) return require_root(context, user);
+  if (needed == Clearance::AnyUser) {
+    if (const auto known = require_user(context, user); !known) return known;
   }
-  if (const auto early = identify_in_earlier_orrery(context, handler); !early) return early;
-  if (!fits_quota(context, request)) return fail(Errc::NoSpace);
-  return mvcc::validate(request, context.settings().calls.max_txn_ops);
+  return may_reach_lease_keys(context, user, request);
 }
 
-// ---- Older releases, and an earlier Orrery. For today's etcd, nothing here changes the outcome.
+// ---- Older releases. For today's etcd, nothing here changes the outcome.
+
+namespace {
 
 bool older_release_skips_lease_keys(const Context& context, const rpc::Request& request) {
   const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(request);
@@ -189,12 +190,6 @@ bool older_release_skips_lease_keys(const Context& context, const rpc::Request& 
   if (!context.release_does(Change::LeaseKeysNeedRead) && ttl != nullptr && ttl->keys) return true;
   if (!context.release_does(Change::AuthenticationRequired) && list != nullptr) return true;
   return false;
-}
-
-// An earlier Orrery identified the caller too soon, and its saved runs must still replay.
-Result<void> identify_in_earlier_orrery(Context& context, HandlerLane& handler) {
-  if (context.has_correction(Correction::ValidationPrecedesAuthentication)) return {};
-  return identify(context, handler);
 }
 
 }  // namespace

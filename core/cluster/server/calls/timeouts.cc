@@ -36,9 +36,11 @@ Errc likely_cause(const Context& context, const HandlerLane& handler) {
 // Raft's Propose returns Go's own error if no leader appears, and etcd passes it on.
 // differs: etcd lets a membership change wait until its client's deadline. Orrery ends it after 7 s, like a write.
 bool has_found_no_leader(const Context& context, const HandlerLane& handler) {
-  if (handler.phase != HandlerPhase::Propose || !handler.is_of_client()) return false;
+  if (phase_of(handler) != CallPhase::Propose || !handler.is_of_client()) return false;
   if (!context.has_correction(Correction::UnproposedCallsGetContextError)) return false;
-  return !handler.proposal;
+  // A renewal and a downgrade make their proposals on the way, and report the failure themselves.
+  return !holds_alternative<RenewCall>(handler.kind) &&
+         maintenance_request<rpc::DowngradeRequest>(handler.request) == nullptr;
 }
 
 }  // namespace

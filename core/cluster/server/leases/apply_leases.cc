@@ -55,7 +55,7 @@ ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& requ
     return refuse(lane, fail(Errc::LeaseNotFound).value());
   }
   std::vector<Blob> keys = memory.lessor.keys_of(request.id);
-  /// Bug #6558: each member deletes the `keys.size()` keys in an order of its own.
+  /// Bug #6558: each member deletes the keys in an order of its own. That matters if `keys.size()` is above 1.
   if (context.has_bug(Bug::LeaseRevokeUnsorted)) bug_shuffle_keys(context, keys);
   lane.keys = {};
   // Nothing else will ever delete these keys, so without this a dead client would hold its lock forever.
@@ -63,8 +63,8 @@ ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& requ
     for (const Blob& key : keys) lane.keys.push_back(key);
   }
   lane.work = ApplyLane::Work::Revocation;
-  lane.txn = {};
-  lane.txn.txn = memory.store.begin_write();
+  lane.cursor = {};
+  lane.cursor.txn = memory.store.begin_write();
   return ApplyPhase::TakeTx;  // which locks the backend, and leads on to revoke_next
 }
 
@@ -74,9 +74,9 @@ Writes revoke_next(Context& context) {
   if (!lane.keys.empty()) {
     const Blob key = lane.keys.front();
     lane.keys.drop_front(1);
-    const bool deleted = memory.store.delete_key(memory.backend, lane.txn.txn, key);
+    const bool deleted = memory.store.delete_key(memory.backend, lane.cursor.txn, key);
     memory.lessor.attach(key, LeaseId(0));
-    if (deleted) note_change(context, lane.txn.txn.changes.back());
+    if (deleted) note_change(context, lane.cursor.txn.changes.back());
     return Writes::Remain;
   }
   const LeaseId id = lease_request<rpc::LeaseRevokeRequest>(lane.request.request)->id;

@@ -5,10 +5,6 @@
 namespace orrery::server {
 namespace {
 
-Error not_primary() {
-  return {Errc::Unmapped, "not a primary lessor"};
-}
-
 bool is_leader_to_check(const Context& context) {
   /// Bug #15247: the leadership is not checked.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return false;
@@ -33,8 +29,8 @@ bool must_confirm_leadership(const Context& context, const HandlerLane& handler)
   return is_stalled && handler.is_of_client() && !is_confirmed && is_leader_to_check(context);
 }
 
-HandlerPhase after_leadership_check(HandlerLane& handler) {
-  return handler.error ? refuse(handler, not_primary()) : HandlerPhase::Admit;
+Error not_primary() {
+  return {Errc::Unmapped, "not a primary lessor"};
 }
 
 std::optional<Error> why_too_late(const Context& context, const HandlerLane& handler) {

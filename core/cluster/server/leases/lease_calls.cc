@@ -3,6 +3,8 @@
 // log. A renewal is in lease_renewal.cc.
 //   differs: a lease's remaining time can be some seconds lower in etcd, where each line of a script takes real time.
 //   from: etcd server/etcdserver/v3_server.go (LeaseGrant, LeaseTimeToLive), api/v3rpc/lease.go
+#include "server/leases/lease_calls.h"
+
 #include <algorithm>
 #include <limits>
 #include <utility>
@@ -64,8 +66,8 @@ bool answers_ttl_itself(const Context& context, const HandlerLane& handler) {
 }
 
 // Only the primary lessor counts down. To any other, a lease never expires (etcd #12381).
-HandlerPhase answer_time_to_live(const Context& context, HandlerLane& handler,
-                                 rpc::LeaseTimeToLiveResponse response) {
+LeaseQueryPhase answer_time_to_live(const Context& context, HandlerLane& handler,
+                                    rpc::LeaseTimeToLiveResponse response) {
   const bool is_counting = context.memory.lessor.is_primary() || response.granted_ttl == 0;
   if (!context.has_correction(Correction::TtlIsAnsweredWhereItArrives) || is_counting)
     return answer(handler, rpc::LeaseResponse(std::move(response)));
@@ -78,25 +80,43 @@ HandlerPhase answer_time_to_live(const Context& context, HandlerLane& handler,
 }  // namespace
 
 // Any member can list the leases, but only the leader knows how much time one has left.
-NextPhase lease_query_call(Context& context, std::uint64_t no, HandlerLane& handler) {
+std::optional<LeaseQueryPhase> lease_query_call(Context& context, std::uint64_t no,
+                                                HandlerLane& handler) {
   const auto* ttl = lease_request<rpc::LeaseTimeToLiveRequest>(handler.request);
   const bool wants_list = ttl == nullptr;
-  switch (handler.phase) {
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
-      if (wants_list) return HandlerPhase::Serve;
+  LeaseQueryCall& call = get<LeaseQueryCall>(handler.kind);
+  switch (call.phase) {
+    case LeaseQueryPhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return LeaseQueryPhase::Answer;
+      if (wants_list) return LeaseQueryPhase::Serve;
       if (waits_for_apply(context, handler)) {  // the leader may not have applied the grant yet
-        begin_catch_up(context, no, handler, last_handed_over(context.memory));
-        return HandlerPhase::CatchUp;  // and then Admit again
+        begin_catch_up(context, no, call.wait, last_handed_over(context.memory));
+        return LeaseQueryPhase::CatchUp;
       }
-      return answers_ttl_itself(context, handler) ? HandlerPhase::Serve : HandlerPhase::Forward;
+      return answers_ttl_itself(context, handler) ? LeaseQueryPhase::Serve
+                                                  : LeaseQueryPhase::Forward;
 
-    case HandlerPhase::Serve:  // waits while the backend commits
+    case LeaseQueryPhase::CatchUp:  // waits for the apply loop, or for a second
+      if (!end_catch_up(context, no, call.wait)) return refuse(handler, Errc::TimeoutWaitApplied);
+      return LeaseQueryPhase::Admit;
+
+    case LeaseQueryPhase::Forward: {  // waits for a leader, or the deadline
+      const Forwarding forwarding = forward(context, no, handler, call.wait);
+      if (forwarding == Forwarding::NotNeeded) return LeaseQueryPhase::Serve;
+      return forwarding == Forwarding::Waits ? LeaseQueryPhase::WaitPeer : LeaseQueryPhase::Answer;
+    }
+
+    case LeaseQueryPhase::
+        WaitPeer:  // runs only if it is time to ask again; the answer leads to Answer
+      return LeaseQueryPhase::Forward;
+
+    case LeaseQueryPhase::Serve:  // waits while the backend commits
       if (wants_list) return answer(handler, rpc::LeaseResponse(list_leases(context)));
       return answer_time_to_live(context, handler, time_to_live(context, *ttl));
 
-    default: return shared_phase(context, no, handler);
+    case LeaseQueryPhase::Answer: send_answer(context, handler); break;
   }
+  return kDone;
 }
 
 }  // namespace orrery::server

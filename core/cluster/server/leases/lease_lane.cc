@@ -67,7 +67,7 @@ bool is_sure_of_leadership(const Context& context) {
   /// True if this member's Raft state is still leader.
   const bool leads = by_rule(SafetyRule::OnlyLeaderExpiresLeases, memory.raft.is_leader());
 
-  /// Bug #15247: the member revokes leases whether or not it `leads`, and whether or not that news is `fresh`.
+  /// Bug #15247: the member revokes leases without checking that it still leads. It ignores `leads` and `fresh`.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return true;
   return fresh && moves && leads;
 }

@@ -15,12 +15,11 @@
 // renewal at a healthy leader takes no detour: Admit, Renew, Refresh, Answer. The details of the first two lines are in
 // leadership_check.cc and renewal_admission.cc.
 //
-// renew_call runs one phase of the call numbered `no`, and returns the next. A comment "waits ..." on a case says what
-// holds that phase back: the simulator does the waiting, before it runs the phase.
-//
 //   differs: an etcd follower forwards a renewal without trying it first, and tries again 50 ms after a failure.
 //            Orrery's follower asks its own lessor first, and tries again after 500 ms.
 //   from: etcd server/etcdserver/v3_server.go (LeaseRenew), server/lease/lessor.go (Renew)
+#include "server/leases/lease_renewal.h"
+
 #include "base/safety_rules.h"
 #include "server/calls/handler_parts.h"
 
@@ -33,69 +32,84 @@ rpc::LeaseKeepAliveResponse& response_of(HandlerLane& renewal) {
   return get<rpc::LeaseKeepAliveResponse>(get<rpc::LeaseResponse>(renewal.response));
 }
 
-HandlerPhase answer_ttl(HandlerLane& handler, std::int64_t ttl) {
+RenewPhase answer_ttl(HandlerLane& handler, std::int64_t ttl) {
   response_of(handler).id = renewed(handler);
   response_of(handler).ttl = ttl;
-  return HandlerPhase::Answer;
+  return RenewPhase::Answer;
 }
 
-HandlerPhase prepare_refresh(const Context& context, HandlerLane& handler);
+RenewPhase prepare_refresh(const Context& context, HandlerLane& handler, RenewCall& call);
+RenewPhase forward_renewal(Context& context, std::uint64_t no, HandlerLane& handler,
+                           RenewCall& call);
 
 }  // namespace
 
-NextPhase renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
+std::optional<RenewPhase> renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   lease::Lessor& lessor = context.memory.lessor;
   const LeaseId id = renewed(handler);
-  switch (handler.phase) {
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
+  RenewCall& call = get<RenewCall>(handler.kind);
+  switch (call.phase) {
+    case RenewPhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return RenewPhase::Answer;
       begin_response_on_arrival(context, handler);
       if (must_confirm_leadership(context, handler)) {
         join_next_read_round(context, no);
-        return HandlerPhase::WaitRead;  // and then Admit again
+        return RenewPhase::WaitRead;
       }
       if (must_apply_first(context, handler)) {
-        begin_catch_up(context, no, handler, last_handed_over(context.memory));
-        return HandlerPhase::CatchUp;  // and then Admit again
+        begin_catch_up(context, no, call.wait, last_handed_over(context.memory));
+        return RenewPhase::CatchUp;
       }
       begin_renewal(context, no, handler);
-      return HandlerPhase::Renew;
+      return RenewPhase::Renew;
 
-    case HandlerPhase::Renew: {  // waits while the lease's grant is committed but not applied
+    case RenewPhase::Renew: {  // waits while the lease's grant is committed but not applied
       std::erase(context.memory.waiting_for_apply, no);
       if (const auto error = why_too_late(context, handler)) return refuse(handler, *error);
       const auto found = lessor.begin_renew(id);  // fails in either of the next two cases
-      if (!lessor.is_primary()) return HandlerPhase::Forward;
+      if (!lessor.is_primary()) return RenewPhase::Forward;
       if (!found) return answer_ttl(handler, 0);
       // An expired lease's revocation may be in the log already, so we cannot promise a TTL. Nor can we answer 0 yet:
       // that proposal may be lost, and the next leader would then restart the countdown.
       /// Go on only if the lease has not expired.
       if (!by_rule(SafetyRule::NoRenewalAfterExpiry, !lessor.is_expired(id, context.now()))) {
-        return HandlerPhase::WaitRevoked;
+        return RenewPhase::WaitRevoked;
       }
-      return prepare_refresh(context, handler);  // to Refresh, or first Propose for a checkpoint
+      return prepare_refresh(context, handler, call);  // to Refresh, or first to Propose
     }
 
     // etcd has released the lessor's mutex since Renew, so this member may have been deposed, or the lease revoked.
-    case HandlerPhase::Refresh: {
+    case RenewPhase::Refresh: {
       const auto ttl = lessor.finish_renew(id, context.now());
-      if (!lessor.is_primary()) return HandlerPhase::Forward;
+      if (!lessor.is_primary()) return RenewPhase::Forward;
       const std::int64_t ttl_if_revoked = response_of(handler).ttl;  // 0, except with bug #20590
       return answer_ttl(handler, ttl.value_or(ttl_if_revoked));
     }
 
-    case HandlerPhase::Answer: send_answer(context, handler); return kDone;
+    case RenewPhase::Answer: send_answer(context, handler); break;
 
-    // The detours. Forward, CatchUp and Propose are shared with other calls.
-    case HandlerPhase::WaitRead:  // waits until read_loop has heard from a majority, or has failed
-      return after_leadership_check(handler);
-    case HandlerPhase::WaitRevoked:  // waits for the revocation, a demotion or the deadline
-      return HandlerPhase::Renew;
-    default: return shared_phase(context, no, handler);
+    // The detours
+    case RenewPhase::WaitRead:  // waits until read_loop has heard from a majority, or has failed
+      return handler.error ? refuse(handler, not_primary()) : RenewPhase::Admit;
+    case RenewPhase::CatchUp:  // waits for the apply loop, or for a second
+      if (!end_catch_up(context, no, call.wait)) return refuse(handler, Errc::TimeoutWaitApplied);
+      return RenewPhase::Admit;
+    case RenewPhase::Forward:  // waits for a leader, or the deadline
+      return forward_renewal(context, no, handler, call);
+    case RenewPhase::WaitPeer:  // runs only if it is time to ask again; the answer leads to Answer
+      return RenewPhase::Forward;
+    case RenewPhase::WaitRevoked:  // waits for the revocation, a demotion or the deadline
+      return RenewPhase::Renew;
+    case RenewPhase::Propose:  // waits for a leader, or the deadline
+      if (!propose(context, no, handler, cleared_checkpoint(id))) return RenewPhase::Answer;
+      return RenewPhase::WaitApply;
+    case RenewPhase::WaitApply:  // runs only at the deadline; wake_handler leads to Refresh
+      return refuse(handler, stop_waiting(context, handler));
   }
+  return kDone;
 }
 
-// ---- Rare cases: the lease has expired, is revoked halfway, or has a checkpoint
+// ---- Rare cases: the lease has expired, is revoked halfway or has a checkpoint, or the leader has changed
 
 Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane& handler) {
   const lease::Lessor& lessor = context.memory.lessor;
@@ -108,7 +122,7 @@ Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane&
 // A revocation or a demotion calls this, so that the simulator asks the function above again.
 void touch_renewals(Context& context) {
   for (const auto& [no, handler] : context.memory.handlers) {
-    if (handler.phase == HandlerPhase::WaitRevoked) context.touch_handler(no);
+    if (phase_of(handler) == CallPhase::WaitRevoked) context.touch_handler(no);
   }
 }
 
@@ -123,27 +137,34 @@ void set_ttl_if_revoked(const Context& context, HandlerLane& handler) {
   if (context.has_bug(Bug::LeaseRenewNoRecheck)) response.ttl = lessor.find(renewed(handler))->ttl;
 }
 
-// The checkpoint says how little time the lease had left, and the next leader would start from that. A checkpoint of 0
-// replaces it, and stands for the whole TTL.
-HandlerPhase clear_checkpoint_then_refresh(HandlerLane& handler) {
-  const rpc::LeaseCheckpoint none{.id = renewed(handler), .remaining_ttl = 0};
-  handler.proposal = rpc::LeaseRequest(rpc::LeaseCheckpointRequest{{none}});
-  handler.after_apply = HandlerPhase::Refresh;
-  return HandlerPhase::Propose;
+RenewPhase prepare_refresh(const Context& context, HandlerLane& handler, RenewCall& call) {
+  set_ttl_if_revoked(context, handler);
+  if (!context.memory.lessor.must_clear_checkpoint(renewed(handler))) return RenewPhase::Refresh;
+  call.clears_checkpoint = true;
+  return RenewPhase::Propose;
 }
 
-HandlerPhase prepare_refresh(const Context& context, HandlerLane& handler) {
-  set_ttl_if_revoked(context, handler);
-  if (context.memory.lessor.must_clear_checkpoint(renewed(handler)))
-    return clear_checkpoint_then_refresh(handler);
-  return HandlerPhase::Refresh;
+RenewPhase forward_renewal(Context& context, std::uint64_t no, HandlerLane& handler,
+                           RenewCall& call) {
+  const Forwarding forwarding = forward(context, no, handler, call.wait);
+  if (forwarding == Forwarding::TimedOut) return RenewPhase::Answer;
+  if (forwarding == Forwarding::Waits) return RenewPhase::WaitPeer;
+  // This member has become the leader, but it cannot renew leases until its lessor is promoted.
+  if (!context.memory.lessor.is_primary()) {
+    try_again_later(context, call.wait);
+    return RenewPhase::WaitPeer;
+  }
+  begin_renewal(context, no, handler);
+  return RenewPhase::Renew;
 }
 
 }  // namespace
 
-// The response to that checkpoint's entry must not replace the one that the client is to get.
-bool has_own_response(const HandlerLane& handler) {
-  return handler.after_apply == HandlerPhase::Refresh;
+// A checkpoint says how little time the lease had left, and the next leader would start from that. A checkpoint of 0
+// replaces it, and stands for the whole TTL.
+rpc::Request cleared_checkpoint(LeaseId id) {
+  const rpc::LeaseCheckpoint none{.id = id, .remaining_ttl = 0};
+  return rpc::LeaseRequest(rpc::LeaseCheckpointRequest{{none}});
 }
 
 }  // namespace orrery::server

@@ -59,7 +59,7 @@ bool waits_for_apply(const Context& context, const HandlerLane& handler) {
   const auto& jobs = context.memory.apply.jobs;
   if (!is_leader(context.memory) || jobs.empty() || jobs.back()->entries.empty()) return false;
   if (skips_apply_wait(ConstContext(context.member), handler)) return false;
-  return must_catch_up(context, handler, last_handed_over(context.memory));
+  return must_catch_up(context, *leader_wait_of(handler), last_handed_over(context.memory));
 }
 
 Index last_handed_over(const VolatileState& memory) {

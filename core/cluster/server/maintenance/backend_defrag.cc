@@ -112,7 +112,7 @@ void rename(Context& context, DefragFrame& frame) {
 bool no_snapshot_is_open(const ConstContext& context) {
   if (!context.has_correction(Correction::DefragWaitsForSnapshots)) return true;
   const auto sends_snapshot = [](const auto& one) {
-    return one.second.phase == HandlerLane::Phase::SnapshotSend;
+    return phase_of(one.second) == CallPhase::SnapshotSend;
   };
   /// True if no client is downloading a snapshot.
   return std::ranges::none_of(context.memory.handlers, sends_snapshot);
@@ -166,7 +166,7 @@ Result<bool> run_frame(Context& context, DefragFrame& frame) {
 
 void touch_defragmentations(Context& context) {
   for (const auto& [no, handler] : context.memory.handlers) {
-    if (handler.defrag) context.touch_handler(no);
+    if (defrag_of(handler) != nullptr) context.touch_handler(no);
   }
 }
 

@@ -60,7 +60,7 @@ Readiness compactor_readiness(const ConstContext& context) {
   return ready_at(next);
 }
 
-void run_compactor(Context& context) {
+void compactor_loop(Context& context) {
   if (context.settings().compaction.every != Nanos(0)) return periodic(context);
   by_revision(context);
 }

@@ -25,7 +25,7 @@ struct CompactorLane {
 };
 
 Readiness compactor_readiness(const ConstContext& context);
-void run_compactor(Context& context);
+void compactor_loop(Context& context);
 // Makes the next sample propose a compaction again, after the last one has failed.
 void retry_compaction(Context& context);
 

@@ -10,9 +10,7 @@
 namespace orrery::server {
 namespace {
 
-using CorruptionPhase = CorruptionLane::Phase;
-
-void begin_round(Context& context, std::int64_t revision, CorruptionPhase next) {
+void begin_round(Context& context, std::int64_t revision) {
   CorruptionLane& lane = context.memory.corruption;
   lane.heard = {};
   ++lane.round;
@@ -20,15 +18,14 @@ void begin_round(Context& context, std::int64_t revision, CorruptionPhase next) 
   ask_peers(context, kCorruptionCall | lane.round,
             rpc::MaintenanceRequest(rpc::HashKVRequest{revision}));
   lane.give_up = context.now() + context.settings().calls.request_timeout.value();
-  lane.phase = next;
 }
 
-void hash_own(Context& context, CorruptionPhase next) {
+void hash_own(Context& context) {
   VolatileState& memory = context.memory;
   const auto own = memory.store.hash_kv(memory.backend, 0);
   if (!own) context.panic("corruption check: " + own.error().detail);
   memory.corruption.own = *own;
-  begin_round(context, own->revision, next);
+  begin_round(context, own->revision);
 }
 
 void raise_corrupt_alarm(Context& context, NodeId member) {
@@ -50,7 +47,6 @@ void check_initial_hashes(Context& context) {
   if (different > 0) {
     context.panic(text("{:x} found data inconsistency with peers", context.member.id().value()));
   }
-  lane.phase = CorruptionPhase::Hash;
   lane.give_up = {};
 }
 
@@ -60,7 +56,6 @@ void confirm(Context& context) {
   rpc::RangeRequest read;
   read.key = Blob("\x01");
   lane.reader = begin_own_call(context, read);
-  lane.phase = CorruptionPhase::WaitConfirm;
 }
 
 // Returns the first member that is certainly corrupt. etcd raises at most one alarm per round.
@@ -92,7 +87,6 @@ std::optional<NodeId> find_corrupt_member(const CorruptionLane& lane,
 void check_hashes(Context& context) {
   VolatileState& memory = context.memory;
   CorruptionLane& lane = memory.corruption;
-  lane.phase = CorruptionPhase::Hash;
   const auto again = memory.store.hash_kv(memory.backend, 0);
   if (!again) context.panic("corruption check: " + again.error().detail);
   const auto corrupt_member =
@@ -109,16 +103,16 @@ const mvcc::KeyValueHash* newest_hash(const VolatileState& memory) {
   return out;
 }
 
-void compare(Context& context) {
+CorruptionPhase compare(Context& context) {
   CorruptionLane& lane = context.memory.corruption;
   lane.next_compare = next_tick_after(context.now(), context.settings().checks.compactions_every);
   const mvcc::KeyValueHash* newest = newest_hash(context.memory);
   if (newest == nullptr) {
-    lane.phase = CorruptionPhase::Hash;
-    return;
+    return CorruptionPhase::Hash;
   }
   lane.own = *newest;
-  begin_round(context, newest->revision, CorruptionPhase::CheckCompared);
+  begin_round(context, newest->revision);
+  return CorruptionPhase::CheckCompared;
 }
 
 // Maps each hash to its members, among those with the same compaction revision.
@@ -137,11 +131,11 @@ Holders group(const CorruptionLane& lane, NodeId self, std::size_t* checked) {
 void check_compared_hashes(Context& context) {
   VolatileState& memory = context.memory;
   CorruptionLane& lane = memory.corruption;
-  lane.phase = CorruptionPhase::Hash;
   std::size_t checked = 0;
   const Holders holders = group(lane, context.member.id(), &checked);
   const std::size_t members = memory.membership.members().size();
-  /// True if all compared members have the same hash. Of the `members`, `checked` peers have answered.
+  /// True if all compared members have the same hash. The compaction is compared again later, unless `checked` covers
+  /// all the other `members`.
   if (holders.size() == 1) {
     if (checked + 1 == members) lane.compared = lane.own.revision;
     return;
@@ -187,14 +181,15 @@ Readiness when_due(const ConstContext& context) {
   return ready_at(due);
 }
 
-void start_round(Context& context) {
+CorruptionPhase start_round(Context& context) {
   CorruptionLane& lane = context.memory.corruption;
   const bool hashes =
       lane.next != Nanos(0) && (lane.next_compare == Nanos(0) || lane.next <= lane.next_compare ||
                                 newest_hash(context.memory) == nullptr);
   if (!hashes) return compare(context);
   lane.next = next_tick_after(context.now(), context.settings().checks.every);
-  hash_own(context, CorruptionPhase::Confirm);
+  hash_own(context);
+  return CorruptionPhase::Confirm;
 }
 
 }  // namespace
@@ -245,6 +240,37 @@ void receive_hash(Context& context, const Address& from, const CallAnswer& answe
   lane.heard.put(id_of_peer(context, from), received);
 }
 
+// -- The loop
+
+CorruptionPhase corruption_loop(Context& context, CorruptionLane& lane) {
+  switch (lane.phase) {
+    // At startup
+    case CorruptionPhase::Initial: hash_own(context); return CorruptionPhase::CheckInitial;
+    case CorruptionPhase::CheckInitial:  // waits for the peers' hashes, or the deadline
+      check_initial_hashes(context);
+      return CorruptionPhase::Hash;
+
+    case CorruptionPhase::Hash:     // waits for either timer, on the leader
+      return start_round(context);  // to Confirm, or to CheckCompared
+
+    // Periodically
+    case CorruptionPhase::Confirm:  // waits for the peers' hashes, or the deadline
+      confirm(context);
+      return CorruptionPhase::WaitConfirm;
+    case CorruptionPhase::WaitConfirm:  // waits for the linearizable read
+      return CorruptionPhase::Check;
+    case CorruptionPhase::Check: check_hashes(context); return CorruptionPhase::Hash;
+
+    // After a compaction
+    case CorruptionPhase::CheckCompared:  // waits for the peers' hashes, or the deadline
+      check_compared_hashes(context);
+      return CorruptionPhase::Hash;
+  }
+  return lane.phase;
+}
+
+// -- What each phase waits for
+
 Readiness corruption_readiness(const ConstContext& context) {
   const CorruptionLane& lane = context.memory.corruption;
   switch (lane.phase) {
@@ -260,19 +286,6 @@ Readiness corruption_readiness(const ConstContext& context) {
     case CorruptionPhase::Check: return kReady;
   }
   return kBlocked;
-}
-
-void run_corruption(Context& context) {
-  CorruptionLane& lane = context.memory.corruption;
-  switch (lane.phase) {
-    case CorruptionPhase::Hash: return start_round(context);
-    case CorruptionPhase::Initial: return hash_own(context, CorruptionPhase::CheckInitial);
-    case CorruptionPhase::CheckInitial: return check_initial_hashes(context);
-    case CorruptionPhase::Confirm: return confirm(context);
-    case CorruptionPhase::WaitConfirm: lane.phase = CorruptionPhase::Check; return;
-    case CorruptionPhase::Check: return check_hashes(context);
-    case CorruptionPhase::CheckCompared: return check_compared_hashes(context);
-  }
 }
 
 }  // namespace orrery::server

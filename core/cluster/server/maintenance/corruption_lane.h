@@ -2,7 +2,7 @@
 // compactions.
 //
 //   at startup         Initial -> CheckInitial
-//   periodically       Hash -> Confirm -> WaitConfirm -> Judge
+//   periodically       Hash -> Confirm -> WaitConfirm -> Check
 //   after compactions  Hash -> CheckCompared
 //
 //   Initial        if enabled, hash the store and ask every peer for its hash, before any other lane runs
@@ -10,7 +10,7 @@
 //   Hash           on the leader, hash the store, or take the last compaction's hash, and ask every peer for its own
 //   Confirm        once all have answered or the time is up, start a linearizable read
 //   WaitConfirm    wait for that read, after which no correct peer's answer can be ahead of this member
-//   Judge          hash the store again, and raise a CORRUPT alarm for at most one member
+//   Check          hash the store again, and raise a CORRUPT alarm for at most one member
 //   CheckCompared  raise the alarm for the members outside the majority, or for member 0 if there is no majority
 //
 //   from: etcd server/etcdserver/corrupt.go (InitialCheck, PeriodicCheck, CompactHashCheck)
@@ -42,7 +42,7 @@ struct PeerHash {
 };
 
 struct CorruptionLane {
-  enum class Phase : std::uint8_t {
+  enum class [[nodiscard]] Phase : std::uint8_t {
     Hash,
     Initial,
     CheckInitial,
@@ -58,19 +58,22 @@ struct CorruptionLane {
   OrderedMap<NodeId, PeerHash> heard;
   std::uint64_t reader = 0;   // the handler that makes the linearizable read
   std::int64_t compared = 0;  // the last compaction whose hashes have been compared
-  Nanos next;
-  Nanos next_compare;
-  Nanos give_up;
+  Nanos next;                 // of the periodic check; 0 = it is off
+  Nanos next_compare;         // of the check after compactions; 0 = it is off
+  Nanos give_up;              // when the round goes on without the missing answers
 
   ORRERY_FIELDS(phase, round, own, own_revision, heard, reader, compared, next, next_compare,
                 give_up);
   friend bool operator==(const CorruptionLane&, const CorruptionLane&) = default;
 };
+using CorruptionPhase = CorruptionLane::Phase;
 std::string_view to_text(CorruptionLane::Phase phase);
 
+// Runs one phase, and returns the next.
+CorruptionPhase corruption_loop(Context& context, CorruptionLane& lane);
 Readiness corruption_readiness(const ConstContext& context);
-void run_corruption(Context& context);
 
+// Sets the timers of the checks that the member's flags ask for.
 void start_monitors(Context& context);
 // Nothing else runs before the check at a start is over.
 bool awaits_initial_check(const VolatileState& memory);

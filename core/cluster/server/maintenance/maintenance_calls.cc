@@ -1,5 +1,7 @@
-// Handles the calls of the Maintenance service, except Snapshot (snapshot_call.cc).
+// The steps of each call of the Maintenance service, except Snapshot, and then their main function.
 //   from: etcd server/etcdserver/api/v3rpc/maintenance.go, server.go (MoveLeader), v3_server.go (Downgrade)
+#include "server/maintenance/maintenance_calls.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -10,46 +12,8 @@ namespace orrery::server {
 
 namespace {
 
-HandlerPhase admit_maintenance(Context& context, std::uint64_t no, HandlerLane& handler,
-                               const rpc::MaintenanceRequest& request);
-HandlerPhase serve_maintenance(Context& context, HandlerLane& handler,
-                               const rpc::MaintenanceRequest& request);
-HandlerPhase wait_leader(Context& context, HandlerLane& handler);
-HandlerPhase defragment(Context& context, std::uint64_t no, HandlerLane& handler);
-
-}  // namespace
-
-// These calls have little in common, so Admit sends each to its own phase. An alarm is proposed like a write.
-NextPhase maintenance_call(Context& context, std::uint64_t no, HandlerLane& handler) {
-  const auto& request = get<rpc::MaintenanceRequest>(handler.request);
-  switch (handler.phase) {
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
-      return admit_maintenance(context, no, handler, request);
-
-    // Status, the hashes and Downgrade, of which only the last needs the current state
-    case HandlerPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error
-      return handler.error ? HandlerPhase::Answer : HandlerPhase::Serve;
-    case HandlerPhase::Serve:  // waits while the backend commits
-      return serve_maintenance(context, handler, request);
-
-    // MoveLeader, Defragment and Snapshot. Each of these phases repeats until its work is done.
-    case HandlerPhase::WaitLeader:  // waits for the next tick
-      return wait_leader(context, handler);
-    case HandlerPhase::Defrag:  // waits for the batch tx lock, and then for the disk
-      return defragment(context, no, handler);
-    case HandlerPhase::SnapshotCommit:  // waits for the same
-      return snapshot_commit(context, no, handler);
-    case HandlerPhase::SnapshotSend: return snapshot_send(context, handler);
-
-    default: return shared_phase(context, no, handler);
-  }
-}
-
-namespace {
-
-HandlerPhase move_leader(Context& context, HandlerLane& handler,
-                         const rpc::MoveLeaderRequest& request) {
+MaintenancePhase move_leader(Context& context, HandlerLane& handler,
+                             const rpc::MoveLeaderRequest& request) {
   VolatileState& memory = context.memory;
   /// Go on only if this member leads.
   if (!is_leader(memory)) {
@@ -64,8 +28,8 @@ HandlerPhase move_leader(Context& context, HandlerLane& handler,
   after_raft(context);
   handler.deadline = handler.client_deadline.value_or(
       context.now() + context.settings().calls.client_timeout.value());
-  handler.retry_at = context.now();
-  return HandlerPhase::WaitLeader;
+  get<MaintenanceCall>(handler.kind).next_look = context.now();
+  return MaintenancePhase::WaitLeader;
 }
 
 void add_storage_details(const Context& context, rpc::StatusResponse& out) {
@@ -155,7 +119,7 @@ Result<std::string> downgrade_target(const Context& context, const std::string& 
   return *target;
 }
 
-HandlerPhase answer_downgrade(Context& context, HandlerLane& handler) {
+MaintenancePhase answer_downgrade(Context& context, HandlerLane& handler) {
   rpc::DowngradeResponse out;
   out.header = header(context, context.memory.store.current_revision());
   out.version = context.memory.membership.version();
@@ -165,16 +129,15 @@ HandlerPhase answer_downgrade(Context& context, HandlerLane& handler) {
   return answer(handler, rpc::MaintenanceResponse(out));
 }
 
-HandlerPhase propose_downgrade(HandlerLane& handler, rpc::DowngradeInfoSetRequest change) {
-  handler.proposal = rpc::ClusterRequest(std::move(change));
-  handler.after_apply = HandlerPhase::Serve;
-  return HandlerPhase::Propose;
+MaintenancePhase propose_downgrade(HandlerLane& handler, rpc::DowngradeInfoSetRequest change) {
+  get<MaintenanceCall>(handler.kind).downgrade = std::move(change);
+  return MaintenancePhase::Propose;
 }
 
 // Runs after the linearizable read, and again once its proposal has been applied.
-HandlerPhase downgrade(Context& context, HandlerLane& handler,
-                       const rpc::DowngradeRequest& request) {
-  if (handler.proposal) return answer_downgrade(context, handler);
+MaintenancePhase downgrade(Context& context, HandlerLane& handler,
+                           const rpc::DowngradeRequest& request) {
+  if (get<MaintenanceCall>(handler.kind).downgrade) return answer_downgrade(context, handler);
   if (request.action == rpc::DowngradeAction::Cancel) {
     /// True if a downgrade is under way.
     const bool under_way = context.memory.membership.downgrade().enabled;
@@ -192,39 +155,42 @@ HandlerPhase downgrade(Context& context, HandlerLane& handler,
 
 // -- The phases
 
-HandlerPhase admit_maintenance(Context& context, std::uint64_t no, HandlerLane& handler,
-                               const rpc::MaintenanceRequest& request) {
+MaintenancePhase admit_maintenance(Context& context, std::uint64_t no, HandlerLane& handler,
+                                   const rpc::MaintenanceRequest& request) {
   return visit(
       Overloaded{
-          [&](const rpc::AlarmRequest&) { return propose_unless_overloaded(context, handler); },
+          [&](const rpc::AlarmRequest&) {
+            return apply_keeps_up(context) ? MaintenancePhase::Propose
+                                           : refuse(handler, Errc::TooManyRequests);
+          },
           [&](const rpc::MoveLeaderRequest& r) { return move_leader(context, handler, r); },
-          [&](const rpc::StatusRequest&) { return HandlerPhase::Serve; },
-          [&](const rpc::HashRequest&) { return HandlerPhase::Serve; },
-          [&](const rpc::HashKVRequest&) { return HandlerPhase::Serve; },
+          [&](const rpc::StatusRequest&) { return MaintenancePhase::Serve; },
+          [&](const rpc::HashRequest&) { return MaintenancePhase::Serve; },
+          [&](const rpc::HashKVRequest&) { return MaintenancePhase::Serve; },
           [&](const rpc::DefragmentRequest&) {
-            handler.defrag = DefragFrame{};
+            get<MaintenanceCall>(handler.kind).defrag = DefragFrame{};
             context.memory.waiting_for_batch_tx.push_back(no);
-            return HandlerPhase::Defrag;
+            return MaintenancePhase::Defrag;
           },
           [&](const rpc::SnapshotRequest&) {
             context.memory.waiting_for_batch_tx.push_back(no);
-            return HandlerPhase::SnapshotCommit;
+            return MaintenancePhase::SnapshotCommit;
           },
-          [&](const rpc::DowngradeRequest&) {
+          [&](const rpc::DowngradeRequest&) -> MaintenancePhase {
             if (!context.release_does(Change::DowngradeExists)) {
               return refuse(handler, {Errc::Unmapped,
                                       "unknown method Downgrade for service "
                                       "etcdserverpb.Maintenance"});
             }
             join_next_read_round(context, no);
-            return HandlerPhase::WaitRead;
+            return MaintenancePhase::WaitRead;
           },
       },
       request);
 }
 
-HandlerPhase serve_maintenance(Context& context, HandlerLane& handler,
-                               const rpc::MaintenanceRequest& request) {
+MaintenancePhase serve_maintenance(Context& context, HandlerLane& handler,
+                                   const rpc::MaintenanceRequest& request) {
   if (const auto* change = get_if<rpc::DowngradeRequest>(&request)) {
     return downgrade(context, handler, *change);
   }
@@ -242,7 +208,7 @@ HandlerPhase serve_maintenance(Context& context, HandlerLane& handler,
   return answer(handler, rpc::MaintenanceResponse(out));
 }
 
-HandlerPhase wait_leader(Context& context, HandlerLane& handler) {
+MaintenancePhase wait_leader(Context& context, HandlerLane& handler, MaintenanceCall& call) {
   const auto& request = get<rpc::MoveLeaderRequest>(get<rpc::MaintenanceRequest>(handler.request));
   /// True if the leadership has moved to the target.
   if (context.memory.seen_leader == request.target_id) {
@@ -251,21 +217,64 @@ HandlerPhase wait_leader(Context& context, HandlerLane& handler) {
   if (context.now() >= handler.deadline) {
     return refuse(handler, Errc::LeaderTransferTimeout);
   }
-  handler.retry_at = context.now() + context.settings().raft.tick.value();
-  return HandlerPhase::WaitLeader;
+  call.next_look = context.now() + context.settings().raft.tick.value();
+  return MaintenancePhase::WaitLeader;
 }
 
-HandlerPhase defragment(Context& context, std::uint64_t no, HandlerLane& handler) {
-  if (handler.defrag->phase == DefragFrame::Phase::Lock) {
+MaintenancePhase defragment(Context& context, std::uint64_t no, HandlerLane& handler,
+                            MaintenanceCall& call) {
+  if (call.defrag->phase == DefragFrame::Phase::Lock) {
     std::erase(context.memory.waiting_for_batch_tx, no);
   }
-  const Result<bool> ended = run_frame(context, *handler.defrag);
-  if (ended && !*ended) return HandlerPhase::Defrag;
-  handler.defrag.reset();
+  const Result<bool> ended = run_frame(context, *call.defrag);
+  if (ended && !*ended) return MaintenancePhase::Defrag;
+  call.defrag.reset();
   if (!ended) return refuse(handler, ended.error());
   return answer(handler, rpc::MaintenanceResponse(rpc::DefragmentResponse{}));
 }
 
 }  // namespace
+
+// -- The call
+
+std::optional<MaintenancePhase> maintenance_call(Context& context, std::uint64_t no,
+                                                 HandlerLane& handler) {
+  const auto& request = get<rpc::MaintenanceRequest>(handler.request);
+  MaintenanceCall& call = get<MaintenanceCall>(handler.kind);
+  switch (call.phase) {
+    case MaintenancePhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return MaintenancePhase::Answer;
+      return admit_maintenance(context, no, handler, request);
+
+    // Status, the hashes and Downgrade, of which only the last needs the current state
+    case MaintenancePhase::
+        WaitRead:  // waits until read_loop releases its round, perhaps with an error
+      return handler.error ? MaintenancePhase::Answer : MaintenancePhase::Serve;
+    case MaintenancePhase::Serve:  // waits while the backend commits
+      return serve_maintenance(context, handler, request);
+
+    // Alarm and Downgrade
+    case MaintenancePhase::Propose: {  // waits for a leader, or the deadline
+      const rpc::Request proposal =
+          call.downgrade ? rpc::Request(rpc::ClusterRequest(*call.downgrade)) : handler.request;
+      if (!propose(context, no, handler, proposal)) return MaintenancePhase::Answer;
+      return MaintenancePhase::WaitApply;
+    }
+    case MaintenancePhase::WaitApply:  // runs only at the deadline
+      return refuse(handler, stop_waiting(context, handler));
+
+    // MoveLeader, Defragment and Snapshot. Each of these phases repeats until its work is done.
+    case MaintenancePhase::WaitLeader:  // waits for the next tick
+      return wait_leader(context, handler, call);
+    case MaintenancePhase::Defrag:  // waits for the batch tx lock, and then for the disk
+      return defragment(context, no, handler, call);
+    case MaintenancePhase::SnapshotCommit:  // waits for the same
+      return snapshot_commit(context, no, call);
+    case MaintenancePhase::SnapshotSend: return snapshot_send(context, handler, *call.snapshot);
+
+    case MaintenancePhase::Answer: send_answer(context, handler); break;
+  }
+  return kDone;
+}
 
 }  // namespace orrery::server

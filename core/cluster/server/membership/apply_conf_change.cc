@@ -28,7 +28,8 @@ void change_members(const Context& context, Membership& members, const raftpb::C
 }
 
 void store_member(Context& context, const raftpb::ConfChange& change, bool was_member) {
-  /// Bug #19557: if it `was_member` already, its record is not rewritten, so a learner's promotion is not stored.
+  /// Bug #19557: the record of a known member is not rewritten, so a learner's promotion is not stored. A promotion is
+  /// the one addition for which `was_member` is true.
   if (context.has_bug(Bug::MemberUpdateNotOverwritten) && was_member &&
       change.type != raftpb::ConfChangeType::RemoveNode) {
     return;

@@ -4,6 +4,8 @@
 //            It also does not notice a cut link, which etcd does after five seconds, and a simulated leader at its
 //            next heartbeat.
 //   from: etcd server/etcdserver/server.go (AddMember, PromoteMember, RemoveMember), api/v3rpc/member.go
+#include "server/membership/cluster_calls.h"
+
 #include <algorithm>
 
 #include "base/overloaded.h"
@@ -15,40 +17,15 @@ namespace orrery::server {
 
 namespace {
 
-HandlerPhase admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
-                           const rpc::ClusterRequest& request);
-HandlerPhase serve_cluster(Context& context, HandlerLane& handler,
-                           const rpc::ClusterRequest& request);
-
-}  // namespace
-
-// A change is checked here and proposed like a write. Once it is applied, Serve answers with the new list of members.
-NextPhase cluster_call(Context& context, std::uint64_t no, HandlerLane& handler) {
-  const auto& request = get<rpc::ClusterRequest>(handler.request);
-  switch (handler.phase) {
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
-      return admit_cluster(context, no, handler, request);
-
-    // Only for a linearizable list.
-    case HandlerPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error
-      return handler.error ? HandlerPhase::Answer : HandlerPhase::Serve;
-
-    case HandlerPhase::Serve: return serve_cluster(context, handler, request);
-
-    default: return shared_phase(context, no, handler);
-  }
-}
-
-namespace {
-
 using raftpb::ConfChangeType;
 
+// -- Preparing a change
+
 // Unlike a write, a change is proposed however many committed entries wait to be applied.
-HandlerPhase propose_change(const Context& context, HandlerLane& handler) {
-  if (!context.has_correction(Correction::MembershipIgnoresApplyGap))
-    return propose_unless_overloaded(context, handler);
-  return HandlerPhase::Propose;
+ClusterPhase propose_change(const Context& context, HandlerLane& handler) {
+  if (!context.has_correction(Correction::MembershipIgnoresApplyGap) && !apply_keeps_up(context))
+    return refuse(handler, Errc::TooManyRequests);
+  return ClusterPhase::Propose;
 }
 
 std::optional<std::vector<std::string>> checked_urls(const Context& context,
@@ -58,18 +35,19 @@ std::optional<std::vector<std::string>> checked_urls(const Context& context,
   return parse_peer_urls(urls, false);
 }
 
-HandlerPhase propose(const Context& context, HandlerLane& handler, ConfChangeType type,
-                     const rpc::Member& member, bool is_promote = false) {
+ClusterPhase prepare_change(const Context& context, HandlerLane& handler, ConfChangeType type,
+                            const rpc::Member& member, bool is_promote = false) {
   raftpb::ConfChange change;
   change.type = type;
   change.node_id = member.id;
   if (type != ConfChangeType::RemoveNode) {
     change.context = Blob(to_json(ChangeContext{.member = member, .is_promote = is_promote}));
   }
-  handler.change = change;
-  handler.after_apply = HandlerPhase::Serve;
+  get<ClusterCall>(handler.kind).change = change;
   return propose_change(context, handler);
 }
+
+// -- Would the cluster keep its majority?
 
 // Returns the stream to a simulated member. It is not open if the member has never started.
 PeerStream stream_to(const Context& context, const rpc::Member& member) {
@@ -154,7 +132,9 @@ bool may_remove(const Context& context, NodeId id) {
   return connected >= needed + 1;
 }
 
-HandlerPhase add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& request) {
+// -- Admit and Serve, for each request
+
+ClusterPhase add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& request) {
   const auto urls = checked_urls(context, request.peer_urls);
   if (!urls) return refuse(handler, Errc::MemberUrlsInvalid);
   rpc::Member member;
@@ -171,13 +151,12 @@ HandlerPhase add(Context& context, HandlerLane& handler, const rpc::MemberAddReq
   if (context.settings().members.strict_reconfig && !may_add(context)) {
     return refuse(handler, Errc::UnhealthyCluster);
   }
-  handler.changed = member.id;
-  return propose(context, handler,
-                 request.is_learner ? ConfChangeType::AddLearnerNode : ConfChangeType::AddNode,
-                 member);
+  return prepare_change(
+      context, handler,
+      request.is_learner ? ConfChangeType::AddLearnerNode : ConfChangeType::AddNode, member);
 }
 
-HandlerPhase remove(Context& context, HandlerLane& handler,
+ClusterPhase remove(Context& context, HandlerLane& handler,
                     const rpc::MemberRemoveRequest& request) {
   const Membership& members = context.memory.membership;
   const bool known = members.find(request.id) != nullptr;
@@ -190,10 +169,10 @@ HandlerPhase remove(Context& context, HandlerLane& handler,
   }
   rpc::Member member;
   member.id = request.id;
-  return propose(context, handler, ConfChangeType::RemoveNode, member);
+  return prepare_change(context, handler, ConfChangeType::RemoveNode, member);
 }
 
-HandlerPhase update(Context& context, HandlerLane& handler,
+ClusterPhase update(Context& context, HandlerLane& handler,
                     const rpc::MemberUpdateRequest& request) {
   if (!context.release_does(Change::UpdateAcceptsAnyUrl) &&
       !checked_urls(context, request.peer_urls)) {
@@ -206,26 +185,27 @@ HandlerPhase update(Context& context, HandlerLane& handler,
   /// Bug #21694: the change does not say that the member is a learner.
   if (context.has_bug(Bug::MemberUpdateClearsLearner)) member.is_learner = false;
   if (context.release_does(Change::UpdateClearsLearner)) member.is_learner = false;
-  return propose(context, handler, ConfChangeType::UpdateNode, member);
+  return prepare_change(context, handler, ConfChangeType::UpdateNode, member);
 }
 
 // Only the leader knows how far a learner has caught up.
-HandlerPhase promote(Context& context, std::uint64_t no, HandlerLane& handler,
+ClusterPhase promote(Context& context, std::uint64_t no, HandlerLane& handler,
                      const rpc::MemberPromoteRequest& request) {
   VolatileState& memory = context.memory;
+  LeaderWait& wait = get<ClusterCall>(handler.kind).wait;
   // A follower may have acknowledged the learner's addition before this member has applied it (etcd #15096).
   if (context.release_does(Change::PromotionWaitsForApply) &&
-      must_catch_up(context, handler, memory.raft.log().committed())) {
-    begin_catch_up(context, no, handler, memory.raft.log().committed());
-    return HandlerPhase::CatchUp;
+      must_catch_up(context, wait, memory.raft.log().committed())) {
+    begin_catch_up(context, no, wait, memory.raft.log().committed());
+    return ClusterPhase::CatchUp;
   }
   if (!is_leader(memory)) {
     // Without the token the leader refuses, and the follower retries until the call times out.
     if (!context.release_does(Change::FollowersForwardTokens) && memory.auth.enabled()) {
-      handler.retry_at = handler.deadline;
-      return HandlerPhase::WaitPeer;
+      wait.retry_at = handler.deadline;
+      return ClusterPhase::WaitPeer;
     }
-    return HandlerPhase::Forward;
+    return ClusterPhase::Forward;
   }
   const raft::ProgressMap* progress = memory.raft.progress();
   const auto* learner = progress == nullptr ? nullptr : progress->find(request.id);
@@ -235,7 +215,8 @@ HandlerPhase promote(Context& context, std::uint64_t no, HandlerLane& handler,
   }
   const std::uint64_t match = learner == nullptr ? 0 : learner->match.value();
   const std::uint64_t own = memory.raft.log().last_index().value();
-  /// True if the learner's matchIndex is at least 90% of the leader's last index. They are `match` and `own`.
+  /// True if the learner's matchIndex is at least 90% of the leader's last index. Without fractions, that compares ten
+  /// times `match` with nine times `own`.
   const bool in_sync = learner == nullptr || match * 10 >= own * 9;
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = memory.membership.find(request.id);
@@ -245,10 +226,10 @@ HandlerPhase promote(Context& context, std::uint64_t no, HandlerLane& handler,
   if (context.settings().members.strict_reconfig && !ready) return refuse(handler, ready.error());
   rpc::Member change = member == nullptr ? rpc::Member{} : *member;
   change.id = request.id;
-  return propose(context, handler, ConfChangeType::AddNode, change, true);
+  return prepare_change(context, handler, ConfChangeType::AddNode, change, true);
 }
 
-HandlerPhase admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
+ClusterPhase admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
                            const rpc::ClusterRequest& request) {
   return visit(
       Overloaded{
@@ -257,43 +238,78 @@ HandlerPhase admit_cluster(Context& context, std::uint64_t no, HandlerLane& hand
           [&](const rpc::MemberUpdateRequest& r) { return update(context, handler, r); },
           [&](const rpc::MemberPromoteRequest& r) { return promote(context, no, handler, r); },
           [&](const rpc::MemberListRequest& r) {
-            if (context.release_does(Change::MemberListIsLocal)) return HandlerPhase::Serve;
-            if (!r.linearizable) return HandlerPhase::Serve;
+            if (context.release_does(Change::MemberListIsLocal)) return ClusterPhase::Serve;
+            if (!r.linearizable) return ClusterPhase::Serve;
             join_next_read_round(context, no);
-            return HandlerPhase::WaitRead;
+            return ClusterPhase::WaitRead;
           },
-          [&](const auto&) { return propose_unless_overloaded(context, handler); },
+          [&](const auto&) {
+            return apply_keeps_up(context) ? ClusterPhase::Propose
+                                           : refuse(handler, Errc::TooManyRequests);
+          },
       },
       request);
 }
 
-HandlerPhase serve_cluster(Context& context, HandlerLane& handler,
-                           const rpc::ClusterRequest& request) {
+rpc::ClusterResponse serve_cluster(const Context& context, const ClusterCall& call,
+                                   const rpc::ClusterRequest& request) {
   const Membership& members = context.memory.membership;
   const rpc::ResponseHeader top = header(context, 0);
-  return answer(handler, visit(Overloaded{
-                                   [&](const rpc::MemberAddRequest&) -> rpc::ClusterResponse {
-                                     const rpc::Member* added = members.find(handler.changed);
-                                     return rpc::MemberAddResponse{
-                                         top, added == nullptr ? rpc::Member{} : *added,
-                                         members.list()};
-                                   },
-                                   [&](const rpc::MemberRemoveRequest&) -> rpc::ClusterResponse {
-                                     return rpc::MemberRemoveResponse{top, members.list()};
-                                   },
-                                   [&](const rpc::MemberUpdateRequest&) -> rpc::ClusterResponse {
-                                     return rpc::MemberUpdateResponse{top, members.list()};
-                                   },
-                                   [&](const rpc::MemberPromoteRequest&) -> rpc::ClusterResponse {
-                                     return rpc::MemberPromoteResponse{top, members.list()};
-                                   },
-                                   [&](const auto&) -> rpc::ClusterResponse {
-                                     return rpc::MemberListResponse{top, members.list()};
-                                   },
-                               },
-                               request));
+  if (!call.change) return rpc::MemberListResponse{top, members.list()};
+  if (holds_alternative<rpc::MemberAddRequest>(request)) {
+    const rpc::Member* added = members.find(call.change->node_id);
+    return rpc::MemberAddResponse{top, added == nullptr ? rpc::Member{} : *added, members.list()};
+  }
+  if (holds_alternative<rpc::MemberRemoveRequest>(request))
+    return rpc::MemberRemoveResponse{top, members.list()};
+  if (holds_alternative<rpc::MemberUpdateRequest>(request))
+    return rpc::MemberUpdateResponse{top, members.list()};
+  return rpc::MemberPromoteResponse{top, members.list()};
 }
 
 }  // namespace
+
+// -- The call
+
+std::optional<ClusterPhase> cluster_call(Context& context, std::uint64_t no, HandlerLane& handler) {
+  const auto& request = get<rpc::ClusterRequest>(handler.request);
+  ClusterCall& call = get<ClusterCall>(handler.kind);
+  switch (call.phase) {
+    case ClusterPhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return ClusterPhase::Answer;
+      return admit_cluster(context, no, handler, request);
+
+    // Only for a promotion
+    case ClusterPhase::CatchUp:  // waits for the apply loop, or for a second
+      if (!end_catch_up(context, no, call.wait)) return refuse(handler, Errc::TimeoutWaitApplied);
+      return ClusterPhase::Admit;
+    case ClusterPhase::Forward: {  // waits for a leader, or the deadline
+      const Forwarding forwarding = forward(context, no, handler, call.wait);
+      if (forwarding == Forwarding::NotNeeded) return ClusterPhase::Admit;
+      return forwarding == Forwarding::Waits ? ClusterPhase::WaitPeer : ClusterPhase::Answer;
+    }
+    case ClusterPhase::
+        WaitPeer:  // runs only if it is time to ask again; the answer leads to Answer
+      return ClusterPhase::Forward;
+
+    case ClusterPhase::Propose: {  // waits for a leader, or the deadline
+      const Proposal proposal = call.change ? Proposal(*call.change) : Proposal(handler.request);
+      if (!propose(context, no, handler, proposal)) return ClusterPhase::Answer;
+      return ClusterPhase::WaitApply;
+    }
+
+    case ClusterPhase::WaitApply:  // runs only at the deadline; wake_handler leads to Serve
+      return refuse(handler, stop_waiting(context, handler));
+
+    // Only for a linearizable list
+    case ClusterPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error
+      return handler.error ? ClusterPhase::Answer : ClusterPhase::Serve;
+
+    case ClusterPhase::Serve: return answer(handler, serve_cluster(context, call, request));
+
+    case ClusterPhase::Answer: send_answer(context, handler); break;
+  }
+  return kDone;
+}
 
 }  // namespace orrery::server

@@ -35,7 +35,8 @@ Started started_voters(const Membership& members, std::optional<NodeId> but) {
 }
 
 Result<void> are_enough_with_newcomer(Started then) {
-  /// Go on only if a majority of the voters after this change have been started. There will be `then.all`.
+  /// Go on only if a majority of the voters after this change have been started. `then.all` is the number of voters
+  /// afterward.
   if (then.started < then.all / 2 + 1) return fail(Errc::NotEnoughStarted);
   return {};
 }
@@ -158,7 +159,7 @@ Result<void> Membership::ready_to_promote(NodeId id) const {
 Result<void> Membership::ready_to_remove(NodeId id) const {
   if (is_learner(id)) return {};
   const Started then = started_voters(*this, id);
-  /// Go on only if a majority of the remaining voters have been started. There will be `then.all`.
+  /// Go on only if a majority of the remaining voters have been started. `then.all` is the number of voters afterward.
   if (then.started < then.all / 2 + 1) return fail(Errc::NotEnoughStarted);
   return {};
 }

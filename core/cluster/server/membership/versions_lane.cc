@@ -1,18 +1,12 @@
 #include "server/membership/versions_lane.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
-#include "base/strings/split.h"
-#include "base/text.h"
-#include "compat/legacy/old_behavior.h"
 #include "server/context.h"
 
 namespace orrery::server {
 namespace {
-
-using VersionsPhase = VersionsLane::Phase;
 
 constexpr Nanos kInterval = seconds(4);  // etcd's peer write timeout minus one second
 constexpr Nanos kTimeLimit = seconds(2);
@@ -25,15 +19,13 @@ bool may_change(const ConstContext& context) {
          version_numbers(members.version()) != context.member.behavior().version_numbers;
 }
 
-void ask_versions(Context& context) {
-  VersionsLane& lane = context.memory.versions;
+void ask_versions(Context& context, VersionsLane& lane) {
   lane.next = next_tick_after(context.now(), kInterval);
   lane.heard = {};
   ++lane.round;
   lane.heard.put(context.member.id(), release_of(context.member.plan().release()));
   ask_peers(context, kVersionsCall | lane.round, rpc::MaintenanceRequest(rpc::StatusRequest{}));
   lane.give_up = context.now() + kTimeLimit.value();
-  lane.phase = VersionsPhase::Decide;
 }
 
 void propose(Context& context, rpc::ClusterRequest request) {
@@ -73,7 +65,6 @@ void downgrade(Context& context, const rpc::DowngradeInfo& info) {
 
 void decide_version(Context& context) {
   VolatileState& memory = context.memory;
-  memory.versions.phase = VersionsPhase::Ask;
   auto version = lowest(memory);
   // While a member is missing, the cluster uses the minimum version that all releases support.
   const bool is_first =
@@ -109,58 +100,6 @@ std::string_view to_text(VersionsLane::Phase phase) {
   return "";
 }
 
-std::pair<int, int> version_numbers(std::string_view version) {
-  const char* end = version.data() + version.size();
-  int major = 0;
-  int minor = 0;
-  const auto first = std::from_chars(version.data(), end, major);
-  if (first.ec != std::errc() || first.ptr == end || *first.ptr != '.') return {0, 0};
-  const auto second = std::from_chars(first.ptr + 1, end, minor);
-  if (second.ec != std::errc()) return {0, 0};
-  return {major, minor};
-}
-
-namespace {
-
-// Removes "-rc.1" or "+build.5" from a version. Returns false unless it has only words between its dots.
-bool remove_suffix(std::string_view& version, char sign) {
-  const std::size_t at = version.find(sign);
-  if (at == std::string_view::npos) return true;
-  const std::string_view suffix = version.substr(at + 1);
-  version = version.substr(0, at);
-  const auto is_allowed = [](char c) {
-    return c == '-' || c == '.' || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') ||
-           (c >= 'A' && c <= 'Z');
-  };
-  return std::ranges::all_of(suffix, is_allowed) && !suffix.starts_with('.') &&
-         !suffix.ends_with('.') && suffix.find("..") == std::string_view::npos;
-}
-
-// from: github.com/coreos/go-semver (Version.Set)
-std::optional<std::string> cluster_version_in(std::string_view semantic) {
-  if (!remove_suffix(semantic, '+') || !remove_suffix(semantic, '-')) return std::nullopt;
-  const std::vector<std::string_view> parts = split_fields(semantic, ".");
-  if (std::ranges::count(semantic, '.') != 2 || parts.size() != 3) return std::nullopt;
-  const auto major = whole_number<std::int64_t>(parts[0]);
-  const auto minor = whole_number<std::int64_t>(parts[1]);
-  if (!major || !minor || !whole_number<std::int64_t>(parts[2])) return std::nullopt;
-  return text("{}.{}.0", *major, *minor);
-}
-
-}  // namespace
-
-// from: etcd server/etcdserver/cluster_util.go (convertToClusterVersion)
-std::optional<std::string> as_cluster_version(const Context& context, const std::string& version) {
-  if (!context.has_correction(Correction::DowngradeTargetsAreParsed))
-    return old_cluster_version(version, version_numbers(version));
-  const auto whole = cluster_version_in(version);
-  return whole ? whole : cluster_version_in(version + ".0");
-}
-
-bool is_older(std::string_view a, std::string_view b) {
-  return version_numbers(a) < version_numbers(b);
-}
-
 void ask_peers(Context& context, std::uint64_t call, const rpc::Request& request) {
   for (const auto& [id, member] : context.memory.membership.members()) {
     const std::uint32_t no = number_of(context.member, id);
@@ -186,6 +125,23 @@ void receive_version(Context& context, const Address& from, const CallAnswer& an
   lane.heard.put(id_of_peer(context, from), get<rpc::StatusResponse>(held).version);
 }
 
+// -- The loop
+
+VersionsPhase versions_loop(Context& context, VersionsLane& lane) {
+  switch (lane.phase) {
+    case VersionsPhase::Ask:  // waits for the timer, on the leader
+      ask_versions(context, lane);
+      return VersionsPhase::Decide;
+
+    case VersionsPhase::Decide:  // waits for every member's answer, or for two seconds
+      decide_version(context);
+      return VersionsPhase::Ask;
+  }
+  return lane.phase;
+}
+
+// -- What each phase waits for
+
 Readiness versions_readiness(const ConstContext& context) {
   const VersionsLane& lane = context.memory.versions;
   if (lane.phase == VersionsPhase::Decide) {
@@ -200,11 +156,6 @@ Readiness versions_readiness(const ConstContext& context) {
   /// Go on only if nothing is proposed already.
   if (lane.proposing) return kBlocked;
   return ready_at(lane.next);
-}
-
-void run_versions(Context& context) {
-  if (context.memory.versions.phase == VersionsPhase::Ask) return ask_versions(context);
-  decide_version(context);
 }
 
 }  // namespace orrery::server

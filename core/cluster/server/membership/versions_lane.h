@@ -13,14 +13,13 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
+#include "server/membership/version_numbers.h"
 #include "server/simulator/lane.h"
 #include "server/simulator/packet.h"
 
@@ -30,27 +29,24 @@ namespace orrery::server {
 inline constexpr std::uint64_t kVersionsCall = std::uint64_t{1} << 63U;
 
 struct VersionsLane {
-  enum class Phase : std::uint8_t { Ask, Decide };
+  enum class [[nodiscard]] Phase : std::uint8_t { Ask, Decide };
   Phase phase = Phase::Ask;
   std::uint64_t round = 0;
   OrderedMap<NodeId, std::string> heard;  // each member's release in this round, such as "3.6.4"
-  bool proposing = false;
-  Nanos next;
-  Nanos give_up;
+  bool proposing = false;                 // its proposal is in flight
+  Nanos next;                             // when the next round may begin
+  Nanos give_up;                          // when Decide runs without the missing answers
 
   ORRERY_FIELDS(phase, round, heard, proposing, next, give_up);
   friend bool operator==(const VersionsLane&, const VersionsLane&) = default;
 };
+using VersionsPhase = VersionsLane::Phase;
 std::string_view to_text(VersionsLane::Phase phase);
 
+// Runs one phase, and returns the next.
+VersionsPhase versions_loop(Context& context, VersionsLane& lane);
 Readiness versions_readiness(const ConstContext& context);
-void run_versions(Context& context);
 
-// Returns {3, 6} for "3.6.4", and {0, 0} if the text is not a version.
-std::pair<int, int> version_numbers(std::string_view version);
-bool is_older(std::string_view a, std::string_view b);
-// Returns "3.5.0" for "3.5", "3.5.21" or "3.5.0-rc.1", and nothing if the text is not a version.
-std::optional<std::string> as_cluster_version(const Context& context, const std::string& version);
 // Sends the request to every other member. Their answers carry the same call number.
 void ask_peers(Context& context, std::uint64_t call, const rpc::Request& request);
 NodeId id_of_peer(const Context& context, const Address& from);

@@ -7,14 +7,14 @@
 
 namespace orrery::server {
 
-HandlerPhase hold_read(Context& context, HandlerLane& handler, mvcc::ReadTxn txn) {
+ReadCallPhase hold_read(Context& context, ReadCall& call, mvcc::ReadTxn txn) {
   context.note("opens a read transaction at revision {}", txn.revision);
-  handler.held_read = CopyOnWrite<HeldRead>({std::move(txn), context.memory.auth.revision()});
-  return HandlerPhase::Read;
+  call.held = CopyOnWrite<HeldRead>({std::move(txn), context.memory.auth.revision()});
+  return ReadCallPhase::Read;
 }
 
-void resume_held_read(Context& context, HandlerLane& handler) {
-  const HeldRead held = **std::exchange(handler.held_read, std::nullopt);
+void resume_held_read(Context& context, HandlerLane& handler, ReadCall& call) {
+  const HeldRead held = **std::exchange(call.held, std::nullopt);
   read_and_close(context, handler, held.txn);
   touch_defragmentations(context);
   if (handler.user.revision == 0) return;
@@ -30,10 +30,10 @@ void show_pages_to_held_reads(Context& context, const backend::CommitPlan& plan)
   if (!memory.backend.has_open_reads()) return;
   std::vector<std::uint64_t> readers;
   for (const auto& [no, handler] : memory.handlers) {
-    if (handler.held_read) readers.push_back(no);
+    if (held_read_of(handler) != nullptr) readers.push_back(no);
   }
   for (const std::uint64_t no : readers) {
-    backend::ReadTx& tx = memory.handlers.edit(no)->held_read->edit().txn.tx;
+    backend::ReadTx& tx = get<ReadCall>(memory.handlers.edit(no)->kind).held->edit().txn.tx;
     for (const backend::PageWrite& page : plan.data) {
       if (tx.see_write(page))
         context.note("overwrites page {}, which a read uses", page.page.value());

@@ -6,7 +6,7 @@
 // - Writes go on. They add revisions to the key index, which the read passes over.
 // - Backend commits go on. The read has a copy of the read buffer, and the pages of its tree are not reused.
 // - A compaction that had begun goes on, since it deletes only what no read may ask for. The next compaction request
-//   waits for the store lock (../../locks.h), and with it all later entries and reads.
+//   waits for the store lock (simulator/locks.h), and with it all later entries and reads.
 // - A defragmentation copies the file, and then waits to close the old one. Writes and new reads wait with it.
 //
 //   from: etcd server/etcdserver/v3_server.go (doSerialize), server/storage/mvcc/kvstore_txn.go (Read),
@@ -17,9 +17,9 @@
 
 namespace orrery::server {
 
-// Keeps the open transaction in the handler, and returns Read.
-HandlerLane::Phase hold_read(Context& context, HandlerLane& handler, mvcc::ReadTxn txn);
-void resume_held_read(Context& context, HandlerLane& handler);
+// Keeps the open transaction in the call, and returns Read.
+ReadCallPhase hold_read(Context& context, ReadCall& call, mvcc::ReadTxn txn);
+void resume_held_read(Context& context, HandlerLane& handler, ReadCall& call);
 
 // A read maps the file, so it sees the pages that a commit writes. None is one of its own, unless the safety rule
 // keep_reader_pages is off.

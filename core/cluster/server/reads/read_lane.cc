@@ -26,7 +26,7 @@ Blob context_of(std::uint64_t id) {
 // second, and with it newer reads, on a leader that has since been deposed.
 std::uint64_t next_id(Context& context) {
   std::vector<std::uint64_t>& ids = context.memory.read.ids;
-  /// Bug #20418: after `ids.size()` tries, a retry has the same ID.
+  /// Bug #20418: a retry has the same ID as the first try. So `ids.size()` stays at 1.
   if (context.has_bug(Bug::ReadindexReusesRequestId) && !ids.empty()) return ids.back();
   ids.push_back(++context.memory.next_request_id);
   return ids.back();
@@ -95,7 +95,7 @@ std::optional<Index> take_answer(VolatileState& memory) {
 // loop has to look for that news. Otherwise it would serve an index that rests on an old heartbeat reply.
 bool take_leader_change(const Context& context, ReadLane& lane) {
   const bool has_changed = std::exchange(lane.leader_changed, false);
-  /// Bug #21375: the answer is used even if the leader `has_changed`.
+  /// Bug #21375: the answer is used even if the leader has changed. `has_changed` is ignored.
   if (context.has_bug(Bug::ReadindexAnswerBeatsLeaderChange)) return false;
   return has_changed;
 }

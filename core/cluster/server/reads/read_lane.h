@@ -27,7 +27,7 @@
 //
 // This lane reads no key. Each released handler then reads the local store itself (reads/serve_read.cc).
 //
-//   also in: ../lane.cc
+//   also in: simulator/lane.cc
 //   from: etcd server/etcdserver/v3_server.go (linearizableReadLoop); raft thesis 6.4
 #pragma once
 

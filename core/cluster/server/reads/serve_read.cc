@@ -4,7 +4,7 @@
 // question is how long that member waits first:
 //
 //   Admit     check who is calling, and whether the request is well formed
-//   WaitRead  wait until the store has every write that was acknowledged before the call arrived (../read_lane.h)
+//   WaitRead  wait until the store has every write that was acknowledged before the call arrived (read_lane.h)
 //   Serve     check the user's permission, and read the store at its current revision
 //   Answer    send the result to the client
 //
@@ -76,35 +76,38 @@ void read_and_close(Context& context, HandlerLane& handler, const mvcc::ReadTxn&
 
 // differs: Orrery identifies a read's user when the call arrives, and etcd after the read index. So if a user or role
 //   changes in between, Orrery refuses the read for its old auth revision, and the client must retry it.
-NextPhase read_call(Context& context, std::uint64_t no, HandlerLane& handler) {
+std::optional<ReadCallPhase> read_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   VolatileState& memory = context.memory;
-  switch (handler.phase) {
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
-      if (is_serializable(handler.request)) return HandlerPhase::Serve;
+  ReadCall& call = get<ReadCall>(handler.kind);
+  switch (call.phase) {
+    case ReadCallPhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return ReadCallPhase::Answer;
+      if (is_serializable(handler.request)) return ReadCallPhase::Serve;
       join_next_read_round(context, no);
-      return HandlerPhase::WaitRead;
+      return ReadCallPhase::WaitRead;
 
-    case HandlerPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error
-      return handler.error ? HandlerPhase::Answer : HandlerPhase::Serve;
+    case ReadCallPhase::
+        WaitRead:  // waits until read_loop releases its round, perhaps with an error
+      return handler.error ? ReadCallPhase::Answer : ReadCallPhase::Serve;
 
     // The transaction fixes the revision that the read sees, so an entry that is half applied stays invisible.
-    case HandlerPhase::Serve: {  // waits while the backend commits
+    case ReadCallPhase::Serve: {  // waits while the backend commits
       const auto allowed = may_serve(context, handler);
       if (!allowed) return refuse(handler, allowed.error());
       mvcc::ReadTxn txn = memory.store.open_read(memory.backend);
-      if (holds_reads(context.member)) return hold_read(context, handler, std::move(txn));
+      if (holds_reads(context.member)) return hold_read(context, call, std::move(txn));
       read_and_close(context, handler, txn);
-      return HandlerPhase::Answer;
+      return ReadCallPhase::Answer;
     }
 
-    case HandlerPhase::Answer: send_answer(context, handler); return kDone;
-
     // Rare: a failpoint has held the read with its transaction open, to model a slow one (held_read.h).
-    case HandlerPhase::Read: resume_held_read(context, handler); return HandlerPhase::Answer;
+    case ReadCallPhase::Read:
+      resume_held_read(context, handler, call);
+      return ReadCallPhase::Answer;
 
-    default: return shared_phase(context, no, handler);
+    case ReadCallPhase::Answer: send_answer(context, handler); break;
   }
+  return kDone;
 }
 
 }  // namespace orrery::server

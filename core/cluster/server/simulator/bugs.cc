@@ -27,11 +27,10 @@ void strip_ranges(rpc::TxnRequest& txn) {
 
 }  // namespace
 
-HandlerLane::Phase unsafe_answer_now(const Context& context, HandlerLane& handler) {
+void unsafe_answer_now(const Context& context, HandlerLane& handler) {
   rpc::PutResponse response;
   response.header = header(context, context.memory.store.current_revision() + 1);
   handler.response = response;
-  return HandlerLane::Phase::Answer;
 }
 
 void unsafe_commit_all(raft::Ready& ready) {
@@ -52,7 +51,7 @@ bool bug_takes_no_lock(const rpc::Request& request) {
 }
 
 void bug_commit_half_of_txn(Context& context) {
-  context.memory.store.end_write(context.memory.apply.txn.txn);
+  context.memory.store.end_write(context.memory.apply.cursor.txn);
   commit_at_once(context);
 }
 

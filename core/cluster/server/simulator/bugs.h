@@ -14,7 +14,7 @@ namespace orrery::server {
 // -- Without a safety rule
 
 // Acknowledges a put that is only proposed, with the revision that it would get if it were applied next.
-HandlerLane::Phase unsafe_answer_now(const Context& context, HandlerLane& handler);
+void unsafe_answer_now(const Context& context, HandlerLane& handler);
 // Treats the entries that a Ready appends as committed.
 void unsafe_commit_all(raft::Ready& ready);
 

@@ -199,7 +199,7 @@ bool finishes(const VolatileState& memory, const Settings& settings) {
 
 bool no_watchers_to_notify(const VolatileState& memory) {
   watch::WatchStore watches = memory.watches;
-  const mvcc::WriteTxn& txn = memory.apply.txn.txn;
+  const mvcc::WriteTxn& txn = memory.apply.cursor.txn;
   return watches.begin_notify(txn.revision(), mvcc::events_of(txn)).done();
 }
 

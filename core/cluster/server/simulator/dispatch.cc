@@ -78,10 +78,10 @@ Readiness readiness_under_faults(const ConstContext& context, const LaneId& lane
 void run_lane(Context& context, const LaneId& lane) {
   VolatileState& memory = context.memory;
   switch (lane.kind) {
-    case LaneKind::Node: return run_node(context);
+    case LaneKind::Node: return tick_loop(context);
     case LaneKind::Raft: memory.raft_lane.phase = raft_loop(context, memory.raft_lane); return;
     case LaneKind::Apply: memory.apply.phase = apply_loop(context, memory.apply); return;
-    case LaneKind::Commit: return run_commit(context);
+    case LaneKind::Commit: return commit_loop(context);
     case LaneKind::Compact: memory.compact.phase = compact_loop(context, memory.compact); return;
     case LaneKind::SyncWatchers:
       memory.sync.phase = sync_watchers_loop(context, memory.sync);
@@ -91,21 +91,37 @@ void run_lane(Context& context, const LaneId& lane) {
       return;
     case LaneKind::Read: memory.read.phase = read_loop(context, memory.read); return;
     case LaneKind::Lease: return lease_expiry_loop(context, memory.lease_lane);
-    case LaneKind::Tokens: return run_tokens(context);
-    case LaneKind::Compactor: return run_compactor(context);
-    case LaneKind::Snapshot: return run_snapshot(context);
-    case LaneKind::SnapSend: return run_snap_send(context);
-    case LaneKind::SnapReceive: return run_snap_receive(context);
-    case LaneKind::Purge: return run_purge(context);
-    case LaneKind::Versions: return run_versions(context);
-    case LaneKind::Corruption: return run_corruption(context);
+    case LaneKind::Tokens: return token_loop(context);
+    case LaneKind::Compactor: return compactor_loop(context);
+    case LaneKind::Snapshot:
+      memory.snapshot.phase = snapshot_loop(context, memory.snapshot);
+      return;
+    case LaneKind::SnapSend: return snapshot_send_loop(context);
+    case LaneKind::SnapReceive:
+      memory.snap_receive.phase = snapshot_receive_loop(context, memory.snap_receive);
+      return;
+    case LaneKind::Purge: return purge_loop(context);
+    case LaneKind::Versions:
+      memory.versions.phase = versions_loop(context, memory.versions);
+      return;
+    case LaneKind::Corruption:
+      memory.corruption.phase = corruption_loop(context, memory.corruption);
+      return;
     case LaneKind::Handler: return run_handler(context, lane.no);
-    case LaneKind::StreamRecv: return run_stream_recv(context, lane.no);
-    case LaneKind::StreamSend: return run_stream_send(context, lane.no, lane.send_case());
-    case LaneKind::Transport: return run_transport(context, lane.no);
+    case LaneKind::StreamRecv: return stream_recv_loop(context, lane.no);
+    case LaneKind::StreamSend: return stream_send_loop(context, lane.no, lane.send_case());
+    case LaneKind::Transport: return transport_loop(context, lane.no);
     case LaneKind::Disk:
     case LaneKind::Timer: return;  // only external nodes have these
   }
+}
+
+std::string position_of(const HandlerLane& handler) {
+  const CommitFrame* commit = commit_of(handler);
+  if (commit != nullptr) return text("commit: {}", to_text(commit->phase));
+  if (const DefragFrame* defrag = defrag_of(handler))
+    return text("defrag: {}", to_text(defrag->phase));
+  return std::string(to_text(phase_of(handler)));
 }
 
 }  // namespace
@@ -196,12 +212,7 @@ std::string position_of(const Member& member, const LaneId& lane) {
     case LaneKind::Handler: {
       const HandlerLane* handler = memory.handlers.find(lane.no);
       if (handler == nullptr) return "gone";
-      if (handler->snapshot && handler->snapshot->commit) {
-        return inside("snapshot-commit", handler->snapshot->commit);
-      }
-      if (!handler->defrag) return std::string(to_text(handler->phase));
-      if (handler->defrag->commit) return inside("defrag: commit", handler->defrag->commit);
-      return text("defrag: {}", to_text(handler->defrag->phase));
+      return position_of(*handler);
     }
     case LaneKind::StreamRecv: return "request";
     case LaneKind::StreamSend: return std::string(case_of(lane));

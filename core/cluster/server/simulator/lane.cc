@@ -50,27 +50,27 @@ std::string to_text(const LaneId& lane) {
   return out;
 }
 
-std::string_view to_text(HandlerLane::Phase phase) {
+std::string_view to_text(CallPhase phase) {
   switch (phase) {
-    case HandlerLane::Phase::Admit: return "admit";
-    case HandlerLane::Phase::Propose: return "propose";
-    case HandlerLane::Phase::WaitApply: return "wait-apply";
-    case HandlerLane::Phase::WaitRead: return "wait-read";
-    case HandlerLane::Phase::Serve: return "serve";
-    case HandlerLane::Phase::Read: return "read";
-    case HandlerLane::Phase::CheckPassword: return "check-password";
-    case HandlerLane::Phase::Confirm: return "confirm";
-    case HandlerLane::Phase::Renew: return "renew";
-    case HandlerLane::Phase::WaitRevoked: return "wait-revoked";
-    case HandlerLane::Phase::Refresh: return "refresh";
-    case HandlerLane::Phase::Forward: return "forward";
-    case HandlerLane::Phase::WaitPeer: return "wait-peer";
-    case HandlerLane::Phase::CatchUp: return "catch-up";
-    case HandlerLane::Phase::WaitLeader: return "wait-leader";
-    case HandlerLane::Phase::Defrag: return "defrag";
-    case HandlerLane::Phase::SnapshotCommit: return "snapshot-commit";
-    case HandlerLane::Phase::SnapshotSend: return "snapshot-send";
-    case HandlerLane::Phase::Answer: return "answer";
+    case CallPhase::Admit: return "admit";
+    case CallPhase::Propose: return "propose";
+    case CallPhase::WaitApply: return "wait-apply";
+    case CallPhase::WaitRead: return "wait-read";
+    case CallPhase::Serve: return "serve";
+    case CallPhase::Read: return "read";
+    case CallPhase::CheckPassword: return "check-password";
+    case CallPhase::Confirm: return "confirm";
+    case CallPhase::Renew: return "renew";
+    case CallPhase::WaitRevoked: return "wait-revoked";
+    case CallPhase::Refresh: return "refresh";
+    case CallPhase::Forward: return "forward";
+    case CallPhase::WaitPeer: return "wait-peer";
+    case CallPhase::CatchUp: return "catch-up";
+    case CallPhase::WaitLeader: return "wait-leader";
+    case CallPhase::Defrag: return "defrag";
+    case CallPhase::SnapshotCommit: return "snapshot-commit";
+    case CallPhase::SnapshotSend: return "snapshot-send";
+    case CallPhase::Answer: return "answer";
   }
   return "";
 }

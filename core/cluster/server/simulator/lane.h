@@ -41,6 +41,7 @@ namespace orrery::server {
 struct Context;
 struct ConstContext;
 struct VolatileState;
+struct HandlerLane;
 
 // Whether a lane can run, and from when. A lane that waits for a timer or for the disk is enabled, with a later `due`.
 struct Readiness {
@@ -60,14 +61,14 @@ constexpr Readiness ready_if(bool condition) {
 
 // The kinds of lane, each with its job. A put needs Handler, Raft and Apply.
 enum class LaneKind : std::uint8_t {
-  Node,          // ticks Raft's clock: node_lane.h
-  Raft,          // persists and sends Raft's output: raft_lane.h
-  Apply,         // applies committed entries: apply_lane.h
-  Commit,        // commits the backend every 100 ms: backend_commit.h
+  Node,          // ticks Raft's clock: writes/node_lane.h
+  Raft,          // persists and sends Raft's output: writes/raft_lane.h
+  Apply,         // applies committed entries: writes/apply_lane.h
+  Commit,        // commits the backend every 100 ms: writes/backend_commit.h
   Compact,       // deletes the records of old revisions: maintenance/compact_lane.h
   SyncWatchers,  // catches up unsynced watchers: watches/sync_lane.h
   SyncVictims,   // retries watchers whose channel was full: watches/victim_lane.h
-  Read,          // confirms linearizable reads: read_lane.h
+  Read,          // confirms linearizable reads: reads/read_lane.h
   Lease,         // revokes expired leases: leases/lease_lane.h
   Tokens,        // removes expired auth tokens: auth/token_lane.h
   Compactor,     // proposes automatic compactions: maintenance/compactor_lane.h
@@ -77,7 +78,7 @@ enum class LaneKind : std::uint8_t {
   Purge,         // deletes old WAL and snapshot files: snapshots/purge_lane.h
   Versions,      // decides the cluster version: membership/versions_lane.h
   Corruption,    // compares the members' hashes: maintenance/corruption_lane.h
-  Handler,       // one for each call in flight: handler_lane.h
+  Handler,       // one for each call in flight: calls/handler_lane.h
   StreamRecv,    // one for each watch stream, handles its requests: watches/stream_lanes.h
   StreamSend,    // one for each watch stream, sends its responses: watches/stream_lanes.h
   Transport,     // one for each client's connection: watches/transport_lane.h
@@ -93,7 +94,7 @@ std::string_view to_text(LaneKind kind);
 
 // -- How the simulator names and schedules lanes
 
-// The cases of the select in a stream's send loop (watches/stream_lanes.h). Digests fix their order.
+// The cases of the select in a stream's send loop (watches/stream_lanes.h).
 enum class SendCase : std::uint8_t { Event, Control, Response, Progress };
 constexpr std::uint8_t kSendCases = 4;
 

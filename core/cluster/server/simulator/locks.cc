@@ -31,7 +31,7 @@ void touch_receivers(Context& context) {
 
 bool batch_tx_is_free(const ConstContext& context) {
   const Lock& lock = context.memory.batch_tx;
-  /// True if the batch tx lock is free. Otherwise `lock.owner` has it.
+  /// True if the batch tx lock is free. `lock.owner` names the lane that holds it.
   return lock.free();
 }
 
@@ -62,7 +62,7 @@ BatchTx end_batch_tx(Context& context, bool forces_commit) {
 
 bool watch_mutex_is_free(const ConstContext& context) {
   const Lock& lock = context.memory.watch_mutex;
-  /// True if the watch store's mutex is free. Otherwise `lock.owner` has it.
+  /// True if the watch store's mutex is free. `lock.owner` names the lane that holds it.
   return lock.free();
 }
 
@@ -100,7 +100,7 @@ bool may_begin_read(const ConstContext& context) {
   if (!context.has_correction(Correction::ReadersWaitForCommit)) return true;
   const VolatileState& memory = context.memory;
   if (!are_new_reads_blocked(memory)) return true;
-  /// Go on only if the read tx lock is free. Otherwise `memory.batch_tx.owner` has it.
+  /// Go on only if the read tx lock is free. A backend commit holds it, in the lane that `memory.batch_tx.owner` names.
   if (is_read_tx_locked(memory)) return false;
   /// True if the apply loop does not wait for the store lock.
   return !needs_store_lock(memory.apply);

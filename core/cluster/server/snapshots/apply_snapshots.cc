@@ -2,7 +2,7 @@
 // lane that changes the store, at a moment when it is between two jobs:
 //
 //   Install        if the job has a snapshot from the leader, replace the store with it
-//                  apply the job's entries (../apply_lane.cc)
+//                  apply the job's entries (writes/apply_lane.cc)
 //   Decide         if enough entries have been applied, take a snapshot, so that the log can be cut:
 //   CommitFirst      commit the backend, which must have all that the snapshot covers
 //   AwaitSnapshot    wait until the snapshot lane has saved it

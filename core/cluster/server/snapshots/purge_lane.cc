@@ -11,7 +11,7 @@ Readiness purge_readiness(const ConstContext& context) {
   return ready_at(context.memory.purge.next);
 }
 
-void run_purge(Context& context) {
+void purge_loop(Context& context) {
   disk::Disk& disk = context.member.edit_disk();
   const Settings& settings = context.settings();
   std::vector<std::string> gone;

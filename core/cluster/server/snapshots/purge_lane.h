@@ -17,6 +17,6 @@ struct PurgeLane {
 };
 
 Readiness purge_readiness(const ConstContext& context);
-void run_purge(Context& context);
+void purge_loop(Context& context);
 
 }  // namespace orrery::server

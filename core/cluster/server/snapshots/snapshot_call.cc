@@ -32,25 +32,24 @@ rpc::SnapshotResponse message(const Context& context) {
 
 }  // namespace
 
-Readiness snapshot_commit_readiness(const ConstContext& context, const HandlerLane& handler) {
-  if (handler.snapshot) return readiness(context, *handler.snapshot->commit);
+Readiness snapshot_commit_readiness(const ConstContext& context, const MaintenanceCall& call) {
+  if (call.snapshot) return readiness(context, *call.snapshot->commit);
   return ready_if(batch_tx_is_free(context));
 }
 
-HandlerPhase snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler) {
-  if (!handler.snapshot) {
+MaintenancePhase snapshot_commit(Context& context, std::uint64_t no, MaintenanceCall& call) {
+  if (!call.snapshot) {
     std::erase(context.memory.waiting_for_batch_tx, no);
     acquire(context.memory.batch_tx, LaneKind::Handler);
-    handler.snapshot = SnapshotStream{};
-    handler.snapshot->commit = CommitFrame{};
+    call.snapshot = SnapshotStream{};
+    call.snapshot->commit = CommitFrame{};
   }
-  if (!run_and_unlock(context, handler.snapshot->commit)) return HandlerPhase::SnapshotCommit;
-  handler.snapshot->blocks = context.memory.backend.blocks();
-  return HandlerPhase::SnapshotSend;
+  if (!run_and_unlock(context, call.snapshot->commit)) return MaintenancePhase::SnapshotCommit;
+  call.snapshot->blocks = context.memory.backend.blocks();
+  return MaintenancePhase::SnapshotSend;
 }
 
-HandlerPhase snapshot_send(Context& context, HandlerLane& handler) {
-  SnapshotStream& stream = *handler.snapshot;
+MaintenancePhase snapshot_send(Context& context, HandlerLane& handler, SnapshotStream& stream) {
   rpc::SnapshotResponse out = message(context);
   if (stream.sent == stream.blocks.size()) {
     out.blob = sha256_of(stream.blocks);
@@ -66,7 +65,7 @@ HandlerPhase snapshot_send(Context& context, HandlerLane& handler) {
   out.remaining_bytes = (stream.blocks.size() - stream.sent) * disk::kBlockBytes;
   context.send(handler.client, Channel::Calls,
                SnapshotChunk{.call = handler.call, .response = std::move(out)});
-  return HandlerPhase::SnapshotSend;
+  return MaintenancePhase::SnapshotSend;
 }
 
 }  // namespace orrery::server

@@ -12,66 +12,27 @@
 namespace orrery::server {
 namespace {
 
-using SnapshotPhase = SnapshotLane::Phase;
-
 constexpr std::uint64_t kMemorySnapshotEvery = 100;  // etcd 3.6: memorySnapshotCount
 
 const SnapshotJob& current_job(const SnapshotLane& lane) {
   return *lane.jobs.front();
 }
 
-void end_job(SnapshotLane& lane) {
+SnapshotPhase end_job(SnapshotLane& lane) {
   lane.jobs.drop_front(1);
   lane.path.clear();
-  lane.phase = SnapshotPhase::Create;
+  return SnapshotPhase::Create;
 }
 
-// The job ends here if a newer snapshot has arrived from the leader since it was queued.
-void create(Context& context) {
-  VolatileState& memory = context.memory;
-  const SnapshotJob& job = current_job(memory.snapshot);
+// Returns false if there is no need for the snapshot any more.
+bool create(VolatileState& memory, const SnapshotJob& job) {
   const auto made = memory.raft.storage().create_snapshot(
       job.snapshot.index, job.snapshot.conf_state, job.snapshot.data);
-  /// Go on only if raft's storage holds no newer snapshot. This one is at `job.snapshot.index`.
-  if (!made.has_value()) {
-    return end_job(memory.snapshot);
-  }
+  /// Go on only if raft's storage holds no newer snapshot. The leader may have sent one beyond `job.snapshot.index`
+  /// since the job was queued.
+  if (!made.has_value()) return false;
   memory.memory_snapshot = job.snapshot.index;
-  memory.snapshot.phase = job.to_disk ? SnapshotPhase::WriteFile : SnapshotPhase::Compact;
-}
-
-void write_file(Context& context) {
-  SnapshotLane& lane = context.memory.snapshot;
-  const auto path =
-      wal::write_snap(context.member.edit_disk(), kSnapDir, current_job(lane).snapshot);
-  must(context, path, "failed to save snapshot");
-  lane.path = *path;
-  lane.due = context.when_synced();
-  lane.phase = SnapshotPhase::SyncFile;
-}
-
-void sync_file(Context& context) {
-  SnapshotLane& lane = context.memory.snapshot;
-  must(context, wal::sync_snap(context.member.edit_disk(), lane.path), "failed to save snapshot");
-  lane.phase = SnapshotPhase::Record;
-}
-
-void record(Context& context) {
-  SnapshotLane& lane = context.memory.snapshot;
-  const raftpb::Snapshot& made = current_job(lane).snapshot;
-  must(context,
-       context.memory.wal.write_snapshot(context.member.edit_disk(),
-                                         {made.index, made.term, made.conf_state}),
-       "failed to save snapshot");
-  lane.due = context.when_synced();
-  lane.phase = SnapshotPhase::SyncRecord;
-}
-
-void sync_snapshot_record(Context& context) {
-  must(context, context.memory.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
-  context.note("has a snapshot at {} on disk",
-               current_job(context.memory.snapshot).snapshot.index.value());
-  context.memory.snapshot.phase = SnapshotPhase::Release;
+  return true;
 }
 
 // Returns the index up to which Raft's storage may be compacted, or 0 if it may not.
@@ -82,15 +43,13 @@ Index compact_to(const Context& context, Index snapshot) {
   return Index(0);
 }
 
-void compact(Context& context) {
+void compact(Context& context, Index index) {
   VolatileState& memory = context.memory;
-  const Index index = current_job(memory.snapshot).snapshot.index;
   /// True if no snapshot is being sent to another member.
   const bool none_under_way = memory.snap_send.transfers.empty();
   // Raft still needs the entries that it has not handed out. Only a member that applies uncommitted entries has a
   // snapshot beyond them.
   const Index to = std::min(compact_to(context, index), memory.raft.log().applying());
-  end_job(memory.snapshot);
   // The entries after a snapshot in flight must be kept, or its receiver would need another one.
   if (!none_under_way || to < memory.raft.storage().first_index()) return;
   must(context, memory.raft.storage().compact(to), "failed to compact");
@@ -199,6 +158,52 @@ std::string received_db_path(Index index) {
   return text("{}/{:016x}.snap.db", kSnapDir, index.value());
 }
 
+// -- The loop
+
+SnapshotPhase snapshot_loop(Context& context, SnapshotLane& lane) {
+  VolatileState& memory = context.memory;
+  disk::Disk& disk = context.member.edit_disk();
+  const SnapshotJob& job = current_job(lane);
+  const raftpb::Snapshot& snapshot = job.snapshot;
+  switch (lane.phase) {
+    case SnapshotPhase::Create:  // waits for a job from the apply loop
+      if (!create(memory, job)) return end_job(lane);
+      return job.to_disk ? SnapshotPhase::WriteFile : SnapshotPhase::Compact;
+
+    case SnapshotPhase::WriteFile:
+      lane.path = must(context.effects, wal::write_snap(disk, kSnapDir, snapshot),
+                       "failed to save snapshot");
+      lane.due = context.when_synced();
+      return SnapshotPhase::SyncFile;
+
+    case SnapshotPhase::SyncFile:  // waits for the disk
+      must(context, wal::sync_snap(disk, lane.path), "failed to save snapshot");
+      return SnapshotPhase::Record;
+
+    // A restart trusts only a file that the WAL names, so it never finds half a snapshot.
+    case SnapshotPhase::Record:  // waits while the Raft loop syncs the WAL
+      must(context,
+           memory.wal.write_snapshot(disk, {snapshot.index, snapshot.term, snapshot.conf_state}),
+           "failed to save snapshot");
+      lane.due = context.when_synced();
+      return SnapshotPhase::SyncRecord;
+
+    case SnapshotPhase::SyncRecord:  // waits for the disk
+      must(context, memory.wal.sync(disk), "failed to sync the WAL");
+      context.note("has a snapshot at {} on disk", snapshot.index.value());
+      return SnapshotPhase::Release;
+
+    case SnapshotPhase::Release:
+      release_snapshot(context, snapshot.index);
+      return SnapshotPhase::Compact;
+
+    case SnapshotPhase::Compact: compact(context, snapshot.index); return end_job(lane);
+  }
+  return lane.phase;
+}
+
+// -- What each phase waits for
+
 Readiness snapshot_readiness(const ConstContext& context) {
   const SnapshotLane& lane = context.memory.snapshot;
   /// Go on only if a snapshot is to be made.
@@ -220,22 +225,6 @@ Readiness snapshot_readiness(const ConstContext& context) {
     case SnapshotPhase::Compact: return kReady;
   }
   return kBlocked;
-}
-
-void run_snapshot(Context& context) {
-  SnapshotLane& lane = context.memory.snapshot;
-  switch (lane.phase) {
-    case SnapshotPhase::Create: return create(context);
-    case SnapshotPhase::WriteFile: return write_file(context);
-    case SnapshotPhase::SyncFile: return sync_file(context);
-    case SnapshotPhase::Record: return record(context);
-    case SnapshotPhase::SyncRecord: return sync_snapshot_record(context);
-    case SnapshotPhase::Release:
-      release_snapshot(context, current_job(lane).snapshot.index);
-      lane.phase = SnapshotPhase::Compact;
-      return;
-    case SnapshotPhase::Compact: return compact(context);
-  }
 }
 
 }  // namespace orrery::server

@@ -1,6 +1,6 @@
 // The snapshot lane takes a Raft snapshot at the applied index and saves it, after which the log can be compacted.
 // The Raft snapshot holds only the position and membership; the keys travel in the backend file (snapshot_send.h). A
-// receiver keeps that file as INDEX.snap.db (snapshot_receive.h) and installs it (../snapshot_install.h) only after
+// receiver keeps that file as INDEX.snap.db (snapshot_receive.h) and installs it (snapshot_install.h) only after
 // the WAL records the snapshot, so a crash leaves either the old state or the complete new one.
 //
 //   Create -> WriteFile -> SyncFile -> Record -> SyncRecord -> Release -> Compact
@@ -45,7 +45,7 @@ struct SnapshotJob {
 };
 
 struct SnapshotLane {
-  enum class Phase : std::uint8_t {
+  enum class [[nodiscard]] Phase : std::uint8_t {
     Create,
     WriteFile,
     SyncFile,
@@ -62,10 +62,12 @@ struct SnapshotLane {
   ORRERY_FIELDS(phase, jobs, path, due);
   friend bool operator==(const SnapshotLane&, const SnapshotLane&) = default;
 };
+using SnapshotPhase = SnapshotLane::Phase;
 std::string_view to_text(SnapshotLane::Phase phase);
 
+// Runs one phase, and returns the next.
+SnapshotPhase snapshot_loop(Context& context, SnapshotLane& lane);
 Readiness snapshot_readiness(const ConstContext& context);
-void run_snapshot(Context& context);
 
 // Reports whether a snapshot is due, on disk or, from 3.6 on, only in memory.
 bool wants_snapshot(const VolatileState& memory, const Settings& settings,

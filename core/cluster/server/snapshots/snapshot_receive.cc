@@ -9,8 +9,6 @@
 namespace orrery::server {
 namespace {
 
-using SnapReceivePhase = SnapReceiveLane::Phase;
-
 constexpr std::string_view kTmpPath = "member/snap/tmp";
 
 const ReceivedSnapshot& being_received(const SnapReceiveLane& lane) {
@@ -30,26 +28,11 @@ Result<void> write_blocks(disk::Disk& disk, const Sequence<Blob>& blocks) {
 }
 
 // Replies with a failure, without passing the snapshot to Raft.
-void give_up(Context& context, const Error& error) {
-  SnapReceiveLane& lane = context.memory.snap_receive;
+SnapReceivePhase give_up(Context& context, SnapReceiveLane& lane, const Error& error) {
   (void)context.member.edit_disk().remove(kTmpPath);
   lane.ok = false;
-  lane.phase = SnapReceivePhase::Reply;
   context.note("cannot keep the snapshot: {}", error.detail);
-}
-
-void write(Context& context) {
-  SnapReceiveLane& lane = context.memory.snap_receive;
-  const auto done = write_blocks(context.member.edit_disk(), being_received(lane).post->db);
-  if (!done) return give_up(context, done.error());
-  lane.due = context.when_synced();
-  lane.phase = SnapReceivePhase::Sync;
-}
-
-void sync(Context& context) {
-  const auto done = context.member.edit_disk().fsync(kTmpPath);
-  if (!done) return give_up(context, done.error());
-  context.memory.snap_receive.phase = SnapReceivePhase::Rename;
+  return SnapReceivePhase::Reply;
 }
 
 // The file's name must be durable before the WAL refers to it, or the member cannot restart (etcd #22340).
@@ -63,26 +46,14 @@ Result<void> give_final_name(Context& context, const std::string& path) {
 }
 
 // If a file for this index exists already, it is kept and the new one is dropped.
-void rename(Context& context) {
-  SnapReceiveLane& lane = context.memory.snap_receive;
+Result<void> rename(Context& context, Index index) {
   disk::Disk& disk = context.member.edit_disk();
-  const std::string path = received_db_path(being_received(lane).post->message.snapshot.index);
-  const auto done = disk.exists(path) ? disk.remove(kTmpPath) : give_final_name(context, path);
-  if (!done) return give_up(context, done.error());
-  if (const auto error = failpoint_error(context, "snapDBDirSyncError")) {
-    return give_up(context, {Errc::Io, *error});
-  }
-  lane.phase = SnapReceivePhase::Process;
-}
-
-void reply(Context& context) {
-  SnapReceiveLane& lane = context.memory.snap_receive;
-  const ReceivedSnapshot& received = being_received(lane);
-  context.send(received.from, Channel::Calls,
-               SnapshotReply{.transfer = received.post->transfer, .ok = lane.ok});
-  lane.queue.drop_front(1);
-  lane.ok = true;
-  lane.phase = SnapReceivePhase::Write;
+  const std::string path = received_db_path(index);
+  auto done = disk.exists(path) ? disk.remove(kTmpPath) : give_final_name(context, path);
+  if (!done) return done;
+  if (const auto error = failpoint_error(context, "snapDBDirSyncError"))
+    return fail(Errc::Io, *error);
+  return {};
 }
 
 }  // namespace
@@ -104,25 +75,51 @@ void receive_snapshot(Context& context, const Address& from,
       CopyOnWrite<ReceivedSnapshot>(ReceivedSnapshot{.from = from, .post = post}));
 }
 
+// -- The loop
+
+SnapReceivePhase snapshot_receive_loop(Context& context, SnapReceiveLane& lane) {
+  disk::Disk& disk = context.member.edit_disk();
+  const ReceivedSnapshot& received = being_received(lane);
+  const SnapshotPost& post = *received.post;
+  switch (lane.phase) {
+    case SnapReceivePhase::Write:  // waits for a snapshot from the leader
+      if (const auto done = write_blocks(disk, post.db); !done)
+        return give_up(context, lane, done.error());
+      lane.due = context.when_synced();
+      return SnapReceivePhase::Sync;
+
+    case SnapReceivePhase::Sync:  // waits for the disk
+      if (const auto done = disk.fsync(kTmpPath); !done)
+        return give_up(context, lane, done.error());
+      return SnapReceivePhase::Rename;
+
+    case SnapReceivePhase::Rename:
+      if (const auto done = rename(context, post.message.snapshot.index); !done)
+        return give_up(context, lane, done.error());
+      return SnapReceivePhase::Process;
+
+    // Raft hears of the snapshot only now, so whatever it goes on to save refers to a complete file.
+    case SnapReceivePhase::Process:
+      receive_raft(context, received.from.no, post.message);
+      return SnapReceivePhase::Reply;
+
+    case SnapReceivePhase::Reply:
+      context.send(received.from, Channel::Calls,
+                   SnapshotReply{.transfer = post.transfer, .ok = lane.ok});
+      lane.queue.drop_front(1);
+      lane.ok = true;
+      return SnapReceivePhase::Write;
+  }
+  return lane.phase;
+}
+
+// -- What each phase waits for
+
 Readiness snap_receive_readiness(const ConstContext& context) {
   const SnapReceiveLane& lane = context.memory.snap_receive;
   /// Go on only if a snapshot was posted.
   if (lane.queue.empty()) return kBlocked;
   return lane.phase == SnapReceivePhase::Sync ? ready_at(lane.due) : kReady;
-}
-
-void run_snap_receive(Context& context) {
-  SnapReceiveLane& lane = context.memory.snap_receive;
-  switch (lane.phase) {
-    case SnapReceivePhase::Write: return write(context);
-    case SnapReceivePhase::Sync: return sync(context);
-    case SnapReceivePhase::Rename: return rename(context);
-    case SnapReceivePhase::Process:
-      receive_raft(context, being_received(lane).from.no, being_received(lane).post->message);
-      lane.phase = SnapReceivePhase::Reply;
-      return;
-    case SnapReceivePhase::Reply: return reply(context);
-  }
 }
 
 }  // namespace orrery::server

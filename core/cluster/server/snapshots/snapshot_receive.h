@@ -32,19 +32,21 @@ struct ReceivedSnapshot {
 };
 
 struct SnapReceiveLane {
-  enum class Phase : std::uint8_t { Write, Sync, Rename, Process, Reply };
+  enum class [[nodiscard]] Phase : std::uint8_t { Write, Sync, Rename, Process, Reply };
   Phase phase = Phase::Write;
   Sequence<CopyOnWrite<ReceivedSnapshot>> queue;  // the front is being received
-  bool ok = true;
-  Nanos due;  // when the running fsync ends
+  bool ok = true;                                 // what Reply will say
+  Nanos due;                                      // when the running fsync ends
 
   ORRERY_FIELDS(phase, queue, ok, due);
   friend bool operator==(const SnapReceiveLane&, const SnapReceiveLane&) = default;
 };
+using SnapReceivePhase = SnapReceiveLane::Phase;
 std::string_view to_text(SnapReceiveLane::Phase phase);
 
+// Runs one phase, and returns the next.
+SnapReceivePhase snapshot_receive_loop(Context& context, SnapReceiveLane& lane);
 Readiness snap_receive_readiness(const ConstContext& context);
-void run_snap_receive(Context& context);
 void receive_snapshot(Context& context, const Address& from, const CopyOnWrite<SnapshotPost>& post);
 
 }  // namespace orrery::server

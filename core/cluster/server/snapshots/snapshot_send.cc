@@ -111,7 +111,7 @@ Readiness snap_send_readiness(const ConstContext& context) {
   return ready_at(first_due(context.memory, nullptr)->due);
 }
 
-void run_snap_send(Context& context) {
+void snapshot_send_loop(Context& context) {
   std::uint64_t no = 0;
   const SnapshotTransfer* transfer = first_due(context.memory, &no);
   if (!transfer->arrived) return fail_transfer(context, no);

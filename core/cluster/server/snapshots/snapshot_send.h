@@ -47,7 +47,7 @@ struct SnapSendLane {
 };
 
 Readiness snap_send_readiness(const ConstContext& context);
-void run_snap_send(Context& context);
+void snapshot_send_loop(Context& context);
 
 // Sends the oldest waiting MsgSnap, updated to the applied index, with the backend's file.
 // requires: the batch is committed

@@ -29,7 +29,7 @@ void close_files(Context& context) {
   // Any other holder of the batch lock is in the middle of a transaction.
   if (!batch.free() && batch.owner != LaneKind::Commit) return;
   do {
-    run_commit(context);
+    commit_loop(context);
   } while (context.memory.commit.commit);
 }
 

@@ -65,7 +65,7 @@ static std::string permission_error(Context& context, const StreamLane& lane) {
 
 // Creating a watcher reads the store's revision and joins a group in one step, for which the watch mutex must be free.
 // A write that came between the two would be neither in the watcher's past nor in its future.
-void run_stream_recv(Context& context, std::uint64_t no) {
+void stream_recv_loop(Context& context, std::uint64_t no) {
   VolatileState& memory = context.memory;
   StreamLane* lane = memory.streams.edit(no);
   check(lane != nullptr, "the stream is open");
@@ -118,7 +118,7 @@ static void tick(Context& context, StreamLane& lane) {
 }
 
 // In Go this is a select, which takes any case that is ready. Here the simulator has made that choice.
-void run_stream_send(Context& context, std::uint64_t no, SendCase choice) {
+void stream_send_loop(Context& context, std::uint64_t no, SendCase choice) {
   VolatileState& memory = context.memory;
   StreamLane* lane = memory.streams.edit(no);
   check(lane != nullptr, "the stream is open");

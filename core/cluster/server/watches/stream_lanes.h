@@ -50,10 +50,10 @@ struct StreamLane {
 };
 
 Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& lane);
-void run_stream_recv(Context& context, std::uint64_t no);
+void stream_recv_loop(Context& context, std::uint64_t no);
 Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
                                 const StreamLane& lane, SendCase choice);
-void run_stream_send(Context& context, std::uint64_t no, SendCase choice);
+void stream_send_loop(Context& context, std::uint64_t no, SendCase choice);
 // Starts the progress timer of a stream that is being opened.
 void open_progress_ticker(const Context& context, StreamLane& lane);
 // Whether the member had a leader and has none now. Before its first leader, etcd does not serve clients at all.

@@ -52,7 +52,7 @@ Readiness transport_readiness(const ConstContext& context, std::uint64_t client)
   return ready_if(connection->has_frame());
 }
 
-void run_transport(Context& context, std::uint64_t client) {
+void transport_loop(Context& context, std::uint64_t client) {
   const auto no = static_cast<std::uint32_t>(client);
   Http2Connection* connection = context.memory.connections.edit(no);
   check(connection != nullptr, "the connection is open");

@@ -12,7 +12,7 @@
 namespace orrery::server {
 
 Readiness transport_readiness(const ConstContext& context, std::uint64_t client);
-void run_transport(Context& context, std::uint64_t client);
+void transport_loop(Context& context, std::uint64_t client);
 // Queues a response on the client's connection, and sends it at once if it fits one frame and the windows.
 void write_response(Context& context, const Address& client, std::uint64_t stream,
                     rpc::WatchResponse response);

@@ -100,7 +100,7 @@ bool fits_quota(const Context& context, const rpc::Request& request) {
   if (quota < 0 || (cost == 0 && !holds_alternative<rpc::TxnRequest>(request))) return true;
   if (context.release_does(Change::TxnsWithoutPutsSkipQuota) && cost == 0) return true;
   const auto size = static_cast<std::int64_t>(context.memory.backend.size());
-  /// True if the request fits the backend's quota. It adds its `cost` to the file's `size`.
+  /// True if the request fits the backend's quota. The file is assumed to grow from `size` by `cost`.
   return size + cost < quota;
 }
 

@@ -37,7 +37,7 @@ raftpb::Entry begin_entry(const Context& context, ApplyLane& lane) {
 Writes make_one_change(Context& context, ApplyLane& lane) {
   if (!is_key_value_request(lane)) return change_other(context);
   VolatileState& memory = context.memory;
-  const auto step = memory.store.step(memory.backend, lane.txn);
+  const auto step = memory.store.step(memory.backend, lane.cursor);
   // Planning has found every error that is the request's fault. This one is the member's own, and its peers will apply
   // the entry. To skip it would be to diverge from them, so the member stops.
   if (!step) {
@@ -57,8 +57,8 @@ Writes make_one_change(Context& context, ApplyLane& lane) {
 // A watcher is called synced if it has all earlier events. One that is behind reads this write from the store later.
 void find_synced_watchers(Context& context, ApplyLane& lane) {
   VolatileState& memory = context.memory;
-  const std::vector<mvccpb::Event> events = mvcc::events_of(lane.txn.txn);
-  lane.notify = memory.watches.begin_notify(lane.txn.txn.revision(), events);
+  const std::vector<mvccpb::Event> events = mvcc::events_of(lane.cursor.txn);
+  lane.notify = memory.watches.begin_notify(lane.cursor.txn.revision(), events);
   notify_v2_watches(context, events);  // for clients of etcd's older API
 }
 
@@ -74,14 +74,14 @@ void send_to_one_watcher(Context& context, ApplyLane& lane) {
 // Advances the store's revision, and builds the response.
 void finish_transaction(mvcc::Store& store, ApplyLane& lane) {
   if (lane.work == ApplyLane::Work::Operations) {
-    lane.response = store.finish(lane.txn).response;
+    lane.response = store.finish(lane.cursor).response;
   } else {
-    store.end_write(lane.txn.txn);
+    store.end_write(lane.cursor.txn);
     rpc::LeaseRevokeResponse response;
     response.header.revision = store.current_revision();
     lane.response = rpc::LeaseResponse(response);
   }
-  lane.txn = {};
+  lane.cursor = {};
   lane.notify = {};
 }
 
@@ -175,7 +175,7 @@ ApplyPhase apply_loop(Context& context, ApplyLane& lane) {
 
     case ApplyPhase::Change:
       if (make_one_change(context, lane) == Writes::Remain) return ApplyPhase::Change;
-      return lane.txn.txn.changes.empty() ? ApplyPhase::End : ApplyPhase::Notify;
+      return lane.cursor.txn.changes.empty() ? ApplyPhase::End : ApplyPhase::Notify;
 
     // The mutex is held until End. A watcher that became synced in between would never get this write.
     case ApplyPhase::Notify:  // waits for the watch mutex
@@ -221,7 +221,7 @@ Readiness begin_readiness(const ConstContext& context) {
   const VolatileState& memory = context.memory;
   const ApplyLane& lane = memory.apply;
   if (lane.jobs.empty() && !memory.snap_send.asked.empty()) return kReady;  // to send a snapshot
-  /// Go on only if a committed entry waits to be applied. It would follow `memory.applied`.
+  /// Go on only if a committed entry waits to be applied. The Raft lane hands over only those after `memory.applied`.
   if (lane.jobs.empty()) return kBlocked;
   if (is_snapshot_next(lane) || current_entry(lane).type == raftpb::EntryType::Normal)
     return kReady;

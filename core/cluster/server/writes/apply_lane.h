@@ -22,7 +22,7 @@
 // An entry that changes no key skips Notify. If nobody watches its keys, Notify does the work of End too.
 //
 // The two indexes are easy to confuse. The consistent index is the last entry whose changes the backend has. It is
-// saved with them, and tells a restart which entries to skip (../consistent_index.h). The applied index is the last
+// saved with them, and tells a restart which entries to skip (consistent_index.h). The applied index is the last
 // entry that this lane has finished, whatever the outcome. It is only in memory, and linearizable reads wait for it.
 //
 // Example: a client watches a, and `put a 1` is committed as entry 3 of a cluster of one. The last column is the
@@ -42,10 +42,10 @@
 // The client has its answer before the backend has anything on disk (backend_commit.h). That is safe, because a
 // majority has the entry in its WAL, and a member that crashes now will apply it again.
 //
-// apply_lane.cc has the loop, and writes/apply_plan.cc the planning in Begin. A put needs nothing else of apply/, which
-// has the entries about leases, users and members, and the snapshots that this lane installs, takes and sends.
+// apply_lane.cc has the loop, and apply_plan.cc the planning in Begin. A put needs nothing else. The entries about
+// leases, users and members are applied in those subjects' folders, and snapshots in snapshots/apply_snapshots.cc.
 //
-//   also in: apply/, ../lane.cc
+//   also in: simulator/lane.cc
 //   from: etcd server/etcdserver/server.go (applyAll)
 #pragma once
 
@@ -112,7 +112,7 @@ struct ApplyLane {
 
   // -- The current entry
   std::uint64_t request_id = 0;  // by which its handler is found; 0 if it holds no request
-  mvcc::TxnCursor txn;           // its plan, and the changes made so far
+  mvcc::TxnCursor cursor;        // its plan, and the changes made so far
   watch::NotifyPlan notify;      // the watchers that are still to be told
   rpc::Response response;
   std::optional<Error> error;         // why it was refused
@@ -121,7 +121,7 @@ struct ApplyLane {
 
   // -- Only for entries other than a put, a delete or a transaction
   enum class Work : std::uint8_t {
-    Operations,  // Change runs one operation of `txn`, or schedules a compaction
+    Operations,  // Change runs one operation of `cursor`, or schedules a compaction
     Revocation,  // Change deletes one key of a revoked lease
     Whole        // Change applies all of a request about leases, users, members or alarms
   };
@@ -141,8 +141,8 @@ struct ApplyLane {
   Sequence<ApplyTrace> traces;  // the newest last, at most kTraces
 
   ORRERY_FIELDS(phase, jobs, next_entry, jobs_taken, jobs_done, installed_job, request_id, work,
-                request, keys, schedules_compaction, over_quota, force_commit, txn, notify, error,
-                response, commit, install, began, what, traces);
+                request, keys, schedules_compaction, over_quota, force_commit, cursor, notify,
+                error, response, commit, install, began, what, traces);
   friend bool operator==(const ApplyLane&, const ApplyLane&) = default;
 };
 std::string_view to_text(ApplyLane::Phase phase);
@@ -150,7 +150,7 @@ std::string_view to_text(ApplyLane::Phase phase);
 // Runs one phase, and returns the next.
 ApplyLane::Phase apply_loop(Context& context, ApplyLane& lane);
 Readiness apply_readiness(const ConstContext& context);
-// Reports whether the lane's next phase must wait until no read transaction is open (../locks.h). A put's never does.
+// Reports whether the lane's next phase must wait until no read transaction is open (simulator/locks.h). A put's never does.
 bool needs_store_lock(const ApplyLane& lane);
 
 }  // namespace orrery::server

@@ -9,7 +9,7 @@
 // same, because only the apply lane changes keys, and it takes one entry at a time. A backend commit or a compaction
 // may run in between, but neither changes a key's current value.
 //
-// Read this file upward from plan_entry: a put goes on through decode_and_plan and check_and_plan to plan_operations.
+// A put goes from plan_entry through decode_and_plan and check_and_plan to plan_operations.
 // Each returns the lane's next phase, which for a put is TakeTx, or Applied if it is refused. The quota limits the size
 // of the backend's file, and an alarm is a replicated flag that bars writes, as after a member has exceeded its quota.
 //
@@ -30,60 +30,9 @@ ApplyPhase refuse(ApplyLane& lane, Error error) {
 
 namespace {
 
-// -- A put, a delete or a transaction
-
-ApplyPhase plan_operations(Context& context, const rpc::Request& request) {
-  VolatileState& memory = context.memory;
-  const auto lease_known = [&](LeaseId id) { return memory.lessor.find(id) != nullptr; };
-  auto plan = memory.store.plan(memory.backend, request, lease_known);
-  if (!plan) {
-    // Damage is the one error that the other members do not share, so it is no answer to the request.
-    if (plan.error().code == Errc::Corrupt) context.panic(plan.error().detail);
-    return refuse(memory.apply, plan.error());
-  }
-  memory.apply.work = ApplyLane::Work::Operations;
-  memory.apply.txn = memory.store.begin(std::move(*plan));
-  return ApplyPhase::TakeTx;
-}
-
-// -- Any request
-
-ApplyPhase check_and_plan(Context& context, const rpc::InternalRequest& request) {
-  ApplyLane& lane = context.memory.apply;
-  const auto allowed = may_apply(context, request);
-  if (!allowed) return refuse(lane, allowed.error());
-  // The size of the file differs between members, so the quota must not decide whether an entry is applied.
-  lane.over_quota = !fits_quota(context, request.request);
-
-  const bool compacts = holds_alternative<rpc::CompactionRequest>(request.request);
-  if (is_kv(request.request) && !compacts) return plan_operations(context, request.request);
-  lane.request = request;
-  if (compacts) return plan_compaction(lane);
-  if (const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request.request))
-    return plan_revocation(context, *revoke);
-  return plan_service(context, request);
-}
-
-ApplyPhase decode_and_plan(Context& context, const raftpb::Entry& entry) {
-  ApplyLane& lane = context.memory.apply;
-  const auto request = datadir::decode_payload(entry.data);
-  if (!request) {
-    // A user's v2 request in a 3.4 member's log changes nothing in this store.
-    if (request.error().code == Errc::InvalidArgument) return refuse(lane, request.error());
-    context.panic(text("entry {}: {}", entry.index.value(), request.error().detail),
-                  StopReason::UnreadableEntry);
-  }
-  lane.request_id = request->id;
-  if (is_traced(context, Nanos(0))) lane.what = name_of(request->request);
-
-  // A few reads, such as those of users and roles, go through the log too. They matter only where their caller waits.
-  const bool is_awaited = context.memory.waiters.contains(request->id);
-  if (only_reads(request->request) && !is_awaited) return ApplyPhase::Applied;
-  /// Bug #18667: unless `is_awaited`, the reads within a transaction are dropped too, and with them their errors.
-  if (context.has_bug(Bug::TxnStripRangesOnNonproposer) && !is_awaited)
-    return check_and_plan(context, bug_strip_ranges(*request));
-  return check_and_plan(context, *request);
-}
+ApplyPhase decode_and_plan(Context& context, const raftpb::Entry& entry);
+ApplyPhase check_and_plan(Context& context, const rpc::InternalRequest& request);
+ApplyPhase plan_operations(Context& context, const rpc::Request& request);
 
 // -- Any entry
 
@@ -122,5 +71,65 @@ ApplyPhase skip_entry(Context& context, const raftpb::Entry& entry) {
   if (context.has_bug(Bug::PromoteReplayChecksBackend)) bug_replay_attributes(context, entry);
   return ApplyPhase::Applied;
 }
+
+namespace {
+
+// -- Any request
+
+ApplyPhase decode_and_plan(Context& context, const raftpb::Entry& entry) {
+  ApplyLane& lane = context.memory.apply;
+  const auto request = datadir::decode_payload(entry.data);
+  if (!request) {
+    // A user's v2 request in a 3.4 member's log changes nothing in this store.
+    if (request.error().code == Errc::InvalidArgument) return refuse(lane, request.error());
+    context.panic(text("entry {}: {}", entry.index.value(), request.error().detail),
+                  StopReason::UnreadableEntry);
+  }
+  lane.request_id = request->id;
+  if (is_traced(context, Nanos(0))) lane.what = name_of(request->request);
+
+  // A few reads, such as those of users and roles, go through the log too. They matter only where their caller waits.
+  const bool is_awaited = context.memory.waiters.contains(request->id);
+  if (only_reads(request->request) && !is_awaited) return ApplyPhase::Applied;
+  /// Bug #18667: on a member where no caller waits, the reads within a transaction are dropped too, and with them their
+  /// errors. Members then differ by `is_awaited`.
+  if (context.has_bug(Bug::TxnStripRangesOnNonproposer) && !is_awaited)
+    return check_and_plan(context, bug_strip_ranges(*request));
+  return check_and_plan(context, *request);
+}
+
+ApplyPhase check_and_plan(Context& context, const rpc::InternalRequest& request) {
+  ApplyLane& lane = context.memory.apply;
+  const auto allowed = may_apply(context, request);
+  if (!allowed) return refuse(lane, allowed.error());
+  // The size of the file differs between members, so the quota must not decide whether an entry is applied.
+  lane.over_quota = !fits_quota(context, request.request);
+
+  const bool compacts = holds_alternative<rpc::CompactionRequest>(request.request);
+  if (is_kv(request.request) && !compacts) return plan_operations(context, request.request);
+  lane.request = request;
+  if (compacts) return plan_compaction(lane);
+  if (const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request.request))
+    return plan_revocation(context, *revoke);
+  return plan_service(context, request);
+}
+
+// -- A put, a delete or a transaction
+
+ApplyPhase plan_operations(Context& context, const rpc::Request& request) {
+  VolatileState& memory = context.memory;
+  const auto lease_known = [&](LeaseId id) { return memory.lessor.find(id) != nullptr; };
+  auto plan = memory.store.plan(memory.backend, request, lease_known);
+  if (!plan) {
+    // Damage is the one error that the other members do not share, so it is no answer to the request.
+    if (plan.error().code == Errc::Corrupt) context.panic(plan.error().detail);
+    return refuse(memory.apply, plan.error());
+  }
+  memory.apply.work = ApplyLane::Work::Operations;
+  memory.apply.cursor = memory.store.begin(std::move(*plan));
+  return ApplyPhase::TakeTx;
+}
+
+}  // namespace
 
 }  // namespace orrery::server

@@ -116,7 +116,7 @@ void commit_at_once(Context& context) {
 
 // -- The commit lane
 
-void run_commit(Context& context) {
+void commit_loop(Context& context) {
   CommitLane& lane = context.memory.commit;
   if (!lane.commit) {
     acquire(context.memory.batch_tx, LaneKind::Commit);

@@ -13,9 +13,9 @@
 //
 // The commit lane does this every 100 ms. But etcd also commits in whichever goroutine has filled the batch, so these
 // phases are a frame: a subroutine that any lane can run, one phase at a time. That lane holds the batch tx lock
-// throughout, and new reads wait too (../locks.h).
+// throughout, and new reads wait too (simulator/locks.h).
 //
-//   also in: ../lane.cc
+//   also in: simulator/lane.cc
 //   from: etcd server/storage/backend/backend.go (run), batch_tx.go (commit), server/etcdserver/cindex
 //         (OnPreCommitUnsafe); bbolt tx.go
 #pragma once
@@ -61,7 +61,7 @@ struct CommitLane {
   friend bool operator==(const CommitLane&, const CommitLane&) = default;
 };
 
-void run_commit(Context& context);
+void commit_loop(Context& context);
 Readiness commit_readiness(const ConstContext& context);
 
 }  // namespace orrery::server

@@ -178,7 +178,7 @@ void reopen_streams(Context& context) {
 
 }  // namespace
 
-void run_node(Context& context) {
+void tick_loop(Context& context) {
   stop_if_removed(context);
   publish(context);
   context.memory.raft.tick(raft_io(context));

@@ -44,7 +44,7 @@ struct NodeLane {
 };
 
 Readiness node_readiness(const ConstContext& context);
-void run_node(Context& context);
+void tick_loop(Context& context);
 
 // Returns what every call into Raft needs: a random number for its next election timeout.
 raft::Io raft_io(Context& context);

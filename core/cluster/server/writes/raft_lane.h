@@ -30,12 +30,12 @@
 //
 // The leader's next Ready lists entry 5 as committed, and its next message tells the follower. So an entry normally
 // passes through this loop twice on each member, once to be saved and once to be applied. A follower that lags may get
-// both in one Ready. Arriving messages do not pass through it at all: deliver() in ../receive.cc gives them to Raft.
+// both in one Ready. Arriving messages do not pass through it at all: deliver() in receive.cc gives them to Raft.
 //
 // Three rare events add phases: a full WAL segment (WalCut), a lost leadership (Demote), and a snapshot from the
 // leader. raft_lane_detours.cc has them, and a put needs none.
 //
-//   also in: raft_lane_detours.cc, ../lane.cc
+//   also in: raft_lane_detours.cc, simulator/lane.cc, legacy/digests.cc
 //   from: etcd server/etcdserver/raft.go (raftNode.start)
 #pragma once
 
@@ -52,23 +52,24 @@
 namespace orrery::server {
 
 struct RaftLane {
-  // Saved runs depend on this order. The phases without a comment save a snapshot from the leader.
   enum class [[nodiscard]] Phase : std::uint8_t {
-    TakeReady,   // the loop's first phase
-    Demote,      // stop expiring leases
-    LeaderSend,  // send before the write
+    TakeReady,
+    LeaderSend,
+    WalWrite,
+    WalSync,
+    Append,
+    Advance,
+    // A lost leadership, and a full WAL segment
+    Demote,
+    WalCut,
+    // A snapshot from the leader
     SaveSnap,
     SyncSnap,
     RecordSnap,
     SyncRecord,
-    WalWrite,  // into the page cache
-    WalSync,   // onto the disk
-    WalCut,    // onto the disk, and begin a new segment
     SyncState,
     StoreSnap,
-    Release,
-    Append,  // send after the write
-    Advance  // the loop's last phase
+    Release
   };
   Phase phase = Phase::TakeReady;
   CopyOnWrite<raft::Ready> ready;  // the one that is being carried out
@@ -87,6 +88,7 @@ struct RaftLane {
   bool has_snapshot() const { return !ready->snapshot.empty(); }
 
   ORRERY_FIELDS(phase, cut, ready, leader, due, taken_at, snap_path, wait_conf_job, persisted_job);
+  Digest digest() const;
   friend bool operator==(const RaftLane&, const RaftLane&) = default;
 };
 using RaftPhase = RaftLane::Phase;

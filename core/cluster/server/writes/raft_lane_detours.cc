@@ -13,7 +13,7 @@ namespace {
 void forget_expired_leases(const Context& context) {
   Sequence<LeaseId>& expired = context.memory.lease_lane.expired;
   if (expired.empty()) return;
-  /// Bug: the `expired.size()` leases that wait for their revocation stay in the queue.
+  /// Bug: the leases that wait for their revocation stay in the queue. `expired.size()` should drop to 0.
   if (context.has_bug(Bug::RevokeQueueOutlivesLeadership)) return;
   expired.clear();
 }

@@ -30,9 +30,11 @@
 // only give up at its deadline, and it cannot withdraw the entry. So a timeout means "unknown", and not "failed". Nor
 // does etcd recognize a retry, which gets a new ID: a put that is sent again may be applied twice.
 //
-// Read on in ../raft_lane.h, which saves and sends the entry, and in ../apply_lane.h, which executes it.
+// Read on in raft_lane.h, which saves and sends the entry, and in apply_lane.h, which executes it.
 //
 //   from: etcd server/etcdserver/v3_server.go (Put, processInternalRaftRequestOnce)
+#include "server/writes/write_call.h"
+
 #include "base/assert.h"
 #include "base/safety_rules.h"
 #include "datadir/entry_payload.h"
@@ -40,7 +42,6 @@
 #include "server/simulator/bugs.h"
 
 namespace orrery::server {
-namespace {
 
 // -- Proposing
 
@@ -53,11 +54,11 @@ bool apply_keeps_up(const Context& context) {
   return committed <= applied + gap_limit;
 }
 
+namespace {
+
 // Returns the request as it goes into the log, which for a put is as it came. Every member must get the same result
 // from an entry, so whatever is random, such as a new lease's ID or a password's salt, is chosen here, once.
-rpc::Request proposal_of(Context& context, const HandlerLane& handler) {
-  const rpc::Request& request = handler.request;
-  if (handler.proposal) return *handler.proposal;  // an earlier phase has prepared it
+rpc::Request proposal_of(Context& context, const rpc::Request& request) {
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request))
     return lease_proposal(context, *lease);
   if (const auto* auth = get_if<rpc::AuthRequest>(&request)) return auth_proposal(context, *auth);
@@ -65,97 +66,134 @@ rpc::Request proposal_of(Context& context, const HandlerLane& handler) {
 }
 
 // To Raft, an entry is only bytes. They include the user, because each member checks permissions as it applies them.
-Result<void> propose_request(Context& context, const HandlerLane& handler) {
-  const rpc::InternalRequest request{.id = handler.request_id,
-                                     .username = handler.user.username,
-                                     .auth_revision = handler.user.revision,
-                                     .request = proposal_of(context, handler)};
-  const Blob data(datadir::encode_payload(context.behavior().entry_format, request));
+Result<void> propose_request(Context& context, const HandlerLane& handler,
+                             const rpc::Request& request) {
+  const rpc::InternalRequest entry{.id = handler.request_id,
+                                   .username = handler.user.username,
+                                   .auth_revision = handler.user.revision,
+                                   .request = proposal_of(context, request)};
+  const Blob data(datadir::encode_payload(context.behavior().entry_format, entry));
   if (data.size() > context.settings().calls.max_request_bytes) return fail(Errc::RequestTooLarge);
   return context.memory.raft.propose(raft_io(context), data);
 }
 
+Result<void> propose_conf_change(Context& context, const HandlerLane& handler,
+                                 raftpb::ConfChange change) {
+  change.id = handler.request_id;
+  return context.memory.raft.propose_conf_change(raft_io(context), change);
+}
+
 // A leader's Raft appends the entry, and a follower's forwards it to the leader. Either way the Raft lane gets a Ready.
-// A change of membership is the one kind of entry that Raft has to understand, so it has a call of its own.
-Result<void> hand_to_raft(Context& context, HandlerLane& handler) {
-  if (handler.change) handler.change->id = handler.request_id;
-  auto taken = handler.change
-                   ? context.memory.raft.propose_conf_change(raft_io(context), *handler.change)
-                   : propose_request(context, handler);
+Result<void> hand_to_raft(Context& context, const HandlerLane& handler, const Proposal& proposal) {
+  const auto* request = get_if<rpc::Request>(&proposal);
+  auto taken = request != nullptr
+                   ? propose_request(context, handler, *request)
+                   : propose_conf_change(context, handler, get<raftpb::ConfChange>(proposal));
   after_raft(context);  // follows every call into Raft, to notice a new leader
   return taken;
 }
 
 // Leaves the handler's number under the request's ID, where the apply lane will look for it. etcd does so before it
 // proposes, so as not to miss the outcome. Here nothing else can run until the phase ends.
-HandlerPhase await_outcome(Context& context, std::uint64_t no, HandlerLane& handler) {
+bool await_outcome(Context& context, std::uint64_t no, HandlerLane& handler) {
   const bool is_put = holds_alternative<rpc::PutRequest>(handler.request);
   // A proposal may never commit, so the client must not be told OK before its entry is applied (Figure 2).
   if (!is_put || follows(SafetyRule::ReplyAfterApply)) {
     context.memory.waiters.put(handler.request_id, no);
-    return HandlerPhase::WaitApply;
+    return true;
   }
   // A user has switched the rule off, which affects only puts.
-  return unsafe_answer_now(context, handler);
+  unsafe_answer_now(context, handler);
+  return false;
 }
 
 }  // namespace
 
-// -- The call
-
-// `no` is the handler's number. refuse() sets the call's error, and returns Answer.
-NextPhase write_call(Context& context, std::uint64_t no, HandlerLane& handler) {
-  VolatileState& memory = context.memory;
-  switch (handler.phase) {
-    // Whether the key exists, or the user may write it, depends on the entries before this one. Only the apply lane
-    // can tell.
-    case HandlerPhase::Admit:  // waits until the member serves clients
-      if (!admit(context, no, handler)) return HandlerPhase::Answer;
-      if (!apply_keeps_up(context)) return refuse(handler, Errc::TooManyRequests);
-      return HandlerPhase::Propose;
-
-    case HandlerPhase::Propose: {  // waits for a leader, or the deadline
-      if (context.now() >= handler.deadline)
-        return refuse(handler, why_timed_out(context, handler));
-      handler.request_id = ++memory.next_request_id;
-      const auto proposed = hand_to_raft(context, handler);
-      if (!proposed) return refuse(handler, proposed.error());
-      return await_outcome(context, no, handler);  // to WaitApply
-    }
-
-    // Normally the apply lane ends this wait, by calling wake_handler below. The case itself runs only if the deadline
-    // comes first, and the entry may then still be applied later.
-    case HandlerPhase::WaitApply:
-      memory.waiters.erase(handler.request_id);
-      return refuse(handler, why_timed_out(context, handler));
-
-    case HandlerPhase::Answer: send_answer(context, handler); return kDone;
-
-    default: contract_violated("a call is in a phase of its kind", std::source_location::current());
+bool propose(Context& context, std::uint64_t no, HandlerLane& handler, const Proposal& proposal) {
+  if (context.now() >= handler.deadline) {
+    handler.error = why_timed_out(context, handler);
+    return false;
   }
+  handler.request_id = ++context.memory.next_request_id;
+  const auto taken = hand_to_raft(context, handler, proposal);
+  if (!taken) {
+    handler.error = taken.error();
+    return false;
+  }
+  return await_outcome(context, no, handler);
 }
 
-// The apply lane calls this with the outcome of an entry. If the entry's handler is on this member and still waits, it
-// moves on from WaitApply, which for a write means to Answer.
+// The entry cannot be withdrawn, so it may still be applied later.
+Error stop_waiting(Context& context, const HandlerLane& handler) {
+  context.memory.waiters.erase(handler.request_id);
+  return why_timed_out(context, handler);
+}
+
+// -- The call
+
+// refuse() sets the call's error, and leads to Answer.
+std::optional<WritePhase> write_call(Context& context, std::uint64_t no, HandlerLane& handler) {
+  const WriteCall& call = get<WriteCall>(handler.kind);
+  switch (call.phase) {
+    // Whether the key exists, or the user may write it, depends on the entries before this one. Only the apply lane
+    // can tell.
+    case WritePhase::Admit:  // waits until the member serves clients
+      if (!admit(context, no, handler)) return WritePhase::Answer;
+      if (!apply_keeps_up(context)) return refuse(handler, Errc::TooManyRequests);
+      return WritePhase::Propose;
+
+    case WritePhase::Propose:  // waits for a leader, or the deadline
+      if (!propose(context, no, handler, handler.request)) return WritePhase::Answer;
+      return WritePhase::WaitApply;
+
+    // Normally the apply lane ends this wait, by calling wake_handler below. The case itself runs only if the deadline
+    // comes first.
+    case WritePhase::WaitApply: return refuse(handler, stop_waiting(context, handler));
+
+    case WritePhase::Answer: send_answer(context, handler); break;
+  }
+  return kDone;
+}
+
+// -- Waking it
+
+namespace {
+
+// Each kind of call that can be in WaitApply names the phase that follows. For a write, that is Answer.
+void resume_after_apply(Context& context, std::uint64_t no, HandlerLane& handler) {
+  const auto resume = [](auto& call) {
+    if constexpr (requires { call.after_apply(); }) call.phase = call.after_apply();
+  };
+  visit(resume, handler.kind);
+  context.touch_handler(no);
+}
+
+}  // namespace
+
+// The apply lane calls this with the outcome of each entry. Only the member that received the call has a waiter.
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
                   const rpc::Response& response) {
   const std::uint64_t* waiter = context.memory.waiters.find(request_id);
   if (waiter == nullptr) return;
-  HandlerLane* handler = context.memory.handlers.edit(*waiter);
+  const std::uint64_t no = *waiter;
+  context.memory.waiters.erase(request_id);
+  HandlerLane* handler = context.memory.handlers.edit(no);
   check(handler != nullptr, "a waiter's handler is there");
   handler->woken = true;
   handler->error = error;
-  if (!has_own_response(*handler)) handler->response = response;  // only a lease renewal has one
-  if (!error) fill_header(context, handler->response);
-  resume_handler(context.member, *waiter, error ? HandlerPhase::Answer : handler->after_apply);
-  context.memory.waiters.erase(request_id);
+  // A renewal's entry only clears a checkpoint, and its client is to get another response.
+  if (!holds_alternative<RenewCall>(handler->kind)) handler->response = response;
+  if (error) return resume_at_answer(context.member, no);
+  fill_header(context, handler->response);
+  resume_after_apply(context, no, *handler);
 }
 
 // -- What Propose and WaitApply wait for. Either wait ends at the deadline.
 
 Readiness propose_readiness(const ConstContext& context, const HandlerLane& handler) {
   const raft::Raft& raft = context.memory.raft;
-  /// Go on only if a leader is known. There may be none in `raft.term()`.
+  /// Go on only if a leader is known. None is from the moment that `raft.term()` changes until the winner is heard
+  /// from.
   if (raft.leader() == raft::kNobody) return ready_at(handler.deadline);
   return kReady;
 }
@@ -163,15 +201,9 @@ Readiness propose_readiness(const ConstContext& context, const HandlerLane& hand
 // wake_handler moves a handler out of WaitApply as it removes the waiter, so the deadline is all that is left here.
 Readiness outcome_readiness(const ConstContext& context, const HandlerLane& handler) {
   const VolatileState& memory = context.memory;
-  /// Go on only if apply has handed over the answer. It has got as far as `memory.applied`.
+  /// Go on only if apply has handed over the answer. It does so when `memory.applied` reaches the call's entry.
   if (memory.waiters.contains(handler.request_id)) return ready_at(handler.deadline);
   return kReady;
-}
-
-// -- For the other kinds of call, which join this path at Propose
-
-HandlerPhase propose_unless_overloaded(const Context& context, HandlerLane& handler) {
-  return apply_keeps_up(context) ? HandlerPhase::Propose : refuse(handler, Errc::TooManyRequests);
 }
 
 }  // namespace orrery::server

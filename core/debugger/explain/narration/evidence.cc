@@ -90,7 +90,7 @@ class EvidenceCollector {
       out_.add({.kind = ItemKind::Revision, .number = *revision});
     if (says("{lease}")) add_named_in("lease " + word("{lease}"), step_.after, out_);
     if (step_.runs() && (says("{key}") || says("{change}"))) {
-      const auto& changes = (says("{key}") ? step_.was : step_.is)->apply.txn.txn.changes;
+      const auto& changes = (says("{key}") ? step_.was : step_.is)->apply.cursor.txn.changes;
       if (step_.on_lane(server::LaneKind::Apply) && !changes.empty()) add_key(changes.back().key);
     }
     add_key(Blob(word("{keys}")));

@@ -159,7 +159,7 @@ class ChangeFinder {
     const std::int64_t compacted = step_.is->store.compact_revision();
     if (lane.phase == Phase::Change && compacted > step_.was->store.compact_revision())
       add(RevisionsCompacted{compacted, step_.was->backend}, step_.member);
-    const std::vector<mvcc::PlannedOp>& plan = step_.is->apply.txn.plan->ops;
+    const std::vector<mvcc::PlannedOp>& plan = step_.is->apply.cursor.plan->ops;
     if (lane.phase != Phase::Begin || plan.empty() || step_.is->apply.error) return;
     const auto* enters = get_if<mvcc::EnterTxn>(&plan.front().op);
     if (enters == nullptr || enters->succeeded) return;
@@ -181,16 +181,17 @@ class ChangeFinder {
     const server::HandlerLane* was = step_.was->handlers.find(step_.lane->no);
     const server::HandlerLane* is = step_.is->handlers.find(step_.lane->no);
     if (was == nullptr || is == nullptr) return;
-    if (was->phase != server::HandlerLane::Phase::Serve && !was->held_read) return;
-    if (is->phase != server::HandlerLane::Phase::Answer || is->is_own()) return;
+    if (phase_of(*was) != server::CallPhase::Serve && held_read_of(*was) == nullptr) return;
+    if (phase_of(*is) != server::CallPhase::Answer || is->is_own()) return;
     const auto* txn = get_if<rpc::TxnResponse>(&is->response);
     if (txn != nullptr && !is->error && !txn->succeeded) add_compare(is->request);
     if (const auto* range = get_if<rpc::RangeRequest>(&is->request)) add_read(*is, *range);
   }
 
   void add_read(const server::HandlerLane& handler, const rpc::RangeRequest& range) {
-    const auto& held = step_.was->handlers.find(step_.lane->no)->held_read;
-    const std::int64_t now = held ? (*held)->txn.revision : step_.was->store.current_revision();
+    const server::HeldRead* held = held_read_of(*step_.was->handlers.find(step_.lane->no));
+    const std::int64_t now =
+        held != nullptr ? held->txn.revision : step_.was->store.current_revision();
     RevisionRead out{.client = handler.client.no,
                      .key = range.key,
                      .range_end = range.range_end,

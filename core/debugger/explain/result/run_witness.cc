@@ -73,7 +73,7 @@ void RunWitness::note_lane(const server::VolatileState& memory, const server::La
   if (lane.kind == server::LaneKind::Handler) {
     const server::HandlerLane* handler = memory.handlers.find(lane.no);
     const bool has_proposed = handler != nullptr && handler->is_of_client() &&
-                              handler->phase == server::HandlerLane::Phase::WaitApply &&
+                              phase_of(*handler) == server::CallPhase::WaitApply &&
                               handler->request_id != 0 && narration::is_write(handler->request);
     if (has_proposed)
       proposals_.put(handler->request_id, {{handler->client.no, handler->call}, {}});

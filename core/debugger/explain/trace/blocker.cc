@@ -32,8 +32,9 @@ Obstacle fault_of(const sim::World& world, Blocker::Kind kind, std::uint32_t mem
 server::LaneId lock_holder(const server::VolatileState& memory, LaneKind kind) {
   if (kind != LaneKind::Handler) return {.kind = kind};
   for (const auto& [no, handler] : memory.handlers) {
-    const bool copies = handler.defrag && handler.defrag->phase != server::DefragFrame::Phase::Lock;
-    if (copies || (handler.snapshot && handler.snapshot->commit)) return {.kind = kind, .no = no};
+    const server::DefragFrame* defrag = defrag_of(handler);
+    const bool copies = defrag != nullptr && defrag->phase != server::DefragFrame::Phase::Lock;
+    if (copies || commit_of(handler) != nullptr) return {.kind = kind, .no = no};
   }
   return {.kind = kind};
 }
@@ -72,7 +73,7 @@ Obstacle lock_obstacle(const sim::World& world, std::uint32_t no, const server::
       text("{} waits until {}, but {} holds it{}", lane_name(world, no, lane), guard.description,
            lane_name(world, no, holder), out.empty() ? "" : ", and " + out.text);
   const server::HandlerLane* handler = world.member(no).running().handlers.find(holder.no);
-  if (holder.kind == LaneKind::Handler && handler != nullptr && handler->defrag)
+  if (holder.kind == LaneKind::Handler && handler != nullptr && defrag_of(*handler) != nullptr)
     out.blockers.push_back({.kind = Blocker::Kind::Defragmenting, .at = member_address(no)});
   return out;
 }

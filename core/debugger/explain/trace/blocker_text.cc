@@ -129,7 +129,7 @@ std::string lane_name(const sim::World& world, std::uint32_t member, const serve
                                            ? world.member(member).running().handlers.find(lane.no)
                                            : nullptr;
   if (handler == nullptr) return text("n{}'s {}", member, narration::plain_lane_name(lane.kind));
-  if (handler->defrag) return text("n{}'s defragmentation", member);
+  if (defrag_of(*handler) != nullptr) return text("n{}'s defragmentation", member);
   const bool is_get = holds_alternative<rpc::RangeRequest>(handler->request);
   return text("n{}'s {} handler", member, is_get ? "get" : server::name_of(handler->request));
 }

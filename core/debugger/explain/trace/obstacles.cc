@@ -198,14 +198,14 @@ Obstacle handling_text(const TracedRequest& request, const RpcAttempt& attempt,
           text("After a start, n{} serves no client until it has caught up with a leader", no),
           apply_obstacle(world, no, Index(UINT64_MAX)));
     }
-    using Phase = server::HandlerLane::Phase;
-    if (handler.phase == Phase::Forward || handler.phase == Phase::WaitPeer) {
+    using Phase = server::CallPhase;
+    if (phase_of(handler) == Phase::Forward || phase_of(handler) == Phase::WaitPeer) {
       return with_obstacle(
           text("Only the leader can serve this request, and n{} has no response from one", no),
           leader_obstacle(world, no));
     }
     const auto* move = message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(handler.request);
-    if (move != nullptr && handler.phase == Phase::WaitLeader) {
+    if (move != nullptr && phase_of(handler) == Phase::WaitLeader) {
       return with_obstacle(text("n{} waits for {} to take over as the leader", no,
                                 member_name(world, move->target_id)),
                            member_obstacle(world, no, move->target_id));
@@ -328,7 +328,7 @@ bool may_still_apply(const TracedRequest& request, const RpcAttempt& attempt,
     // A promotion is proposed by the leader that the endpoint has asked.
     const bool is_forwarded = std::ranges::any_of(attempt.milestones, [&](const Milestone& one) {
       return one.stage == TraceStage::Phase && one.step <= position &&
-             one.number == static_cast<std::int64_t>(server::HandlerLane::Phase::WaitPeer);
+             one.number == static_cast<std::int64_t>(server::CallPhase::WaitPeer);
     });
     const bool is_alive =
         progress == AttemptProgress::Handling || progress == AttemptProgress::Proposing ||
@@ -360,7 +360,7 @@ bool may_be_committed(const sim::World& world, std::uint64_t id, Index last) {
 bool is_yet_to_be_proposed(const sim::World& world, std::uint32_t client, std::uint64_t call) {
   for (const server::VolatileState* memory : sim::all_running(world)) {
     for (const auto& [no, handler] : memory->handlers) {
-      const bool is_early = handler.phase != server::HandlerLane::Phase::WaitApply;
+      const bool is_early = phase_of(handler) != server::CallPhase::WaitApply;
       if (is_early && handler.client == server::client_address(client) && handler.call == call)
         return true;
     }

@@ -54,7 +54,7 @@ const Milestone* RpcAttempt::find_last(TraceStage stage, std::size_t position,
 }
 
 AttemptProgress RpcAttempt::progress_at(std::size_t position) const {
-  using Phase = server::HandlerLane::Phase;
+  using Phase = server::CallPhase;
   const auto passed = [&](TraceStage stage, std::uint32_t on) {
     return find(stage, position, on) != nullptr;
   };

@@ -31,7 +31,7 @@ struct KeyRange {
 // A point that a request passed. The comments say what Milestone::number and Milestone::detail hold.
 enum class TraceStage : std::uint8_t {
   Received,  // a handler or a watch stream took the request; a watch's ID, or -1 if it was refused
-  Phase,     // the handler entered another phase; the HandlerLane::Phase
+  Phase,     // the handler entered another phase; the CallPhase
   Proposed,  // the member that it knew as the leader; the request ID
   Appended,  // the entry's index
   Synced,    // the entry's index

@@ -119,12 +119,12 @@ void RequestLog::observe_new_handler(const Scene& scene, std::uint64_t no, const
 
 void RequestLog::observe_handler(const Scene& scene, const Link& link, const HandlerLane& was,
                                  const HandlerLane& is) {
-  using Phase = HandlerLane::Phase;
+  using Phase = server::CallPhase;
   TracedRequest& request = edit(link.request);
   if (request.is_external && request.user.empty()) request.user = is.user.username;
   const bool has_run =
       scene.on_lane(LaneKind::Handler) && scene.was->handlers.find(scene.lane->no) == &was;
-  if (has_run && was.phase == Phase::Serve && !request.keys.empty()) {
+  if (has_run && phase_of(was) == Phase::Serve && !request.keys.empty()) {
     mark(link, TraceStage::Checked, scene.member, auth_revision_of(*scene.was));
   }
   if (has_run && is.error && !was.error)
@@ -133,8 +133,8 @@ void RequestLog::observe_handler(const Scene& scene, const Link& link, const Han
     proposals_[is.request_id] = {.request = link.request, .attempt = link.attempt, .step = step_};
     mark(link, TraceStage::Proposed, scene.member, leader_known_to(scene), is.request_id);
   }
-  if (is.phase != was.phase) {
-    mark(link, TraceStage::Phase, scene.member, static_cast<std::int64_t>(is.phase));
+  if (phase_of(is) != phase_of(was)) {
+    mark(link, TraceStage::Phase, scene.member, static_cast<std::int64_t>(phase_of(is)));
   }
 }
 
@@ -277,7 +277,7 @@ void RequestLog::observe_lease(const Scene& scene, LeaseId id, const lease::Leas
     return;
   }
   if (known == nullptr || known->ended_step != 0) return;
-  const mvcc::WriteTxn& deletions = scene.is->apply.txn.txn;
+  const mvcc::WriteTxn& deletions = scene.is->apply.cursor.txn;
   known->ended_step = step_;
   known->revocation = request;
   known->has_expired = request != 0 && at(request).client == 0;

@@ -16,7 +16,7 @@ namespace {
 
 using SpanKind = Span::Kind;
 using SpanState = Span::State;
-using HandlerPhase = server::HandlerLane::Phase;
+using HandlerPhase = server::CallPhase;
 
 // Depths in the waterfall of a call. Each is caused by the one before.
 constexpr int kClient = 0;

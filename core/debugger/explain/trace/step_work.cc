@@ -40,7 +40,7 @@ bool is_handler(const probes::RecordedCall& call, bool is_called_by_case) {
 // The main function of a goroutine, such as raft_loop or write_call, has the work of its phases in its own cases.
 bool is_main_function(std::string_view name, std::string_view caller) {
   if (caller == "run_lane") return name.ends_with("_loop");
-  if (caller == "run_handler" || caller == "shared_phase") return name.ends_with("_call");
+  if (caller == "run_handler") return name.ends_with("_call");
   return name == "save_leader_snapshot" || name == "snapshots_between_jobs";
 }
 
@@ -77,9 +77,9 @@ class WorkFinder {
   void begin_line(const probes::ProbeEvent& event, std::uint32_t at) {
     CallState& state = calls_[event.call];
     state.is_at_case = event.kind == RecordedKind::Case;
-    if (!state.is_main || state.has_line) return;
+    if (!state.is_main || state.has_line || !state.is_at_case) return;
     state.line = at;
-    state.has_line = state.is_at_case;
+    state.has_line = true;
   }
 
   void enter(std::uint32_t index, std::uint32_t event) {
@@ -88,9 +88,8 @@ class WorkFinder {
     const std::string_view caller_name =
         call.caller == probes::kNoCall ? "" : recording_.calls[call.caller].name;
     const bool is_main = is_main_function(call.name, caller_name);
-    // The function of any other lane is named run_..., and run_lane() chooses among those.
-    const bool is_phase =
-        caller.is_at_case && caller_name.starts_with("run_") && caller_name != "run_lane";
+    // A frame's function is named run_frame, and calls a function for each phase.
+    const bool is_phase = caller.is_at_case && caller_name == "run_frame";
     calls_[index] = {.is_folded = caller.is_folded || is_bookkeeping(call),
                      .is_main = is_main,
                      .is_in_phase = caller.is_in_phase || is_phase || is_main,

@@ -33,7 +33,7 @@ void add(Operations& to, const ApplyLane& lane) {
     const auto* lease = get_if<rpc::LeaseRequest>(&lane.request.request);
     if (lease != nullptr && holds_alternative<rpc::LeaseGrantRequest>(*lease)) ++to.leases_granted;
   } else if (!lane.schedules_compaction) {
-    add_operations(to, *lane.txn.plan);
+    add_operations(to, *lane.cursor.plan);
   }
 }
 

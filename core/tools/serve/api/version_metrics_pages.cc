@@ -179,7 +179,7 @@ void add_watches(MetricsText& out, const VolatileState& memory) {
 void add_work_in_progress(MetricsText& out, const VolatileState& memory) {
   bool is_defragmenting = false;
   for (const auto& [no, handler] : memory.handlers) {
-    if (handler.defrag) is_defragmenting = true;
+    if (defrag_of(handler) != nullptr) is_defragmenting = true;
   }
   out.gauge("etcd_disk_defrag_inflight", "Whether the backend is being defragmented.",
             is_defragmenting ? 1 : 0);

@@ -107,7 +107,7 @@ void narrate_login(const Look& look) {
   for (int steps = 0; !lane && steps < 200; ++steps) {
     scenario.perform(*scenario.world().next());
     for (const auto& [no, handler] : scenario.world().member(1).running().handlers) {
-      if (handler.phase != server::HandlerLane::Phase::Confirm) continue;
+      if (phase_of(handler) != server::CallPhase::Confirm) continue;
       lane = sim::RunLane{1, {.kind = server::LaneKind::Handler, .no = no}};
     }
   }

@@ -29,8 +29,7 @@ const CommitFrame* frame_of(const StepScene& s) {
   if (s.on_lane(LaneKind::Compact)) return get(s.was->compact.commit);
   const HandlerLane* handler = handler_of(s);
   if (handler == nullptr) return nullptr;
-  if (handler->defrag) return get(handler->defrag->commit);
-  return handler->snapshot ? get(handler->snapshot->commit) : nullptr;
+  return server::commit_of(*handler);
 }
 
 const server::StreamLane* stream_of(const StepScene& s) {
@@ -111,14 +110,14 @@ bool gives_up_read(const StepScene& s, SentenceValues& /*v*/) {
 
 bool refuses_call(const StepScene& s, SentenceValues& v) {
   const HandlerLane* now = handler_now(s);
-  if (now == nullptr || !now->error || now->phase != HandlerLane::Phase::Answer) return false;
+  if (now == nullptr || !now->error || phase_of(*now) != server::CallPhase::Answer) return false;
   v.set("reason", describe_error(*now->error));
   return true;
 }
 
 bool opens_held_read(const StepScene& s, SentenceValues& /*v*/) {
   const HandlerLane* now = handler_now(s);
-  return now != nullptr && now->held_read;
+  return now != nullptr && held_read_of(*now) != nullptr;
 }
 
 bool reads_old_state(const StepScene& s, SentenceValues& /*v*/) {
@@ -129,7 +128,7 @@ bool reads_old_state(const StepScene& s, SentenceValues& /*v*/) {
 
 bool password_outdated(const StepScene& s, SentenceValues& /*v*/) {
   const HandlerLane* now = handler_now(s);
-  return now != nullptr && now->phase == HandlerLane::Phase::CheckPassword;
+  return now != nullptr && phase_of(*now) == server::CallPhase::CheckPassword;
 }
 
 // -- watches

@@ -84,7 +84,7 @@ bool fails_to_defragment(const StepScene& s, SentenceValues& v) {
   if (!s.runs_on(server::LaneKind::Handler)) return false;
   const server::HandlerLane* was = s.was->handlers.find(s.lane->no);
   const server::HandlerLane* is = s.is->handlers.find(s.lane->no);
-  if (was == nullptr || is == nullptr || !was->defrag || !is->error) return false;
+  if (was == nullptr || is == nullptr || defrag_of(*was) == nullptr || !is->error) return false;
   v.set("text", describe_error(*is->error));
   return true;
 }

@@ -25,20 +25,20 @@ const raftpb::Entry* applied_entry(const StepScene& s) {
 bool holds_changes(const StepScene& s, SentenceValues& v) {
   if (!applies(s) || s.is->store.current_revision() <= s.was->store.current_revision())
     return false;
-  v.set("count", s.was->apply.txn.txn.changes.size());
+  v.set("count", s.was->apply.cursor.txn.changes.size());
   v.set("rev", s.is->store.current_revision());
-  return !s.was->apply.txn.txn.changes.empty();
+  return !s.was->apply.cursor.txn.changes.empty();
 }
 
 bool holds_one_change(const StepScene& s, SentenceValues& v) {
-  if (!holds_changes(s, v) || s.was->apply.txn.txn.changes.size() != 1) return false;
-  v.set("key", shown_key(s.was->apply.txn.txn.changes.front().key));
-  v.set("value", shown(s.was->apply.txn.txn.changes.front().value));
+  if (!holds_changes(s, v) || s.was->apply.cursor.txn.changes.size() != 1) return false;
+  v.set("key", shown_key(s.was->apply.cursor.txn.changes.front().key));
+  v.set("value", shown(s.was->apply.cursor.txn.changes.front().value));
   return true;
 }
 
 bool holds_value(const StepScene& s, SentenceValues& v) {
-  return holds_one_change(s, v) && !mvcc::is_tombstone(s.was->apply.txn.txn.changes.front());
+  return holds_one_change(s, v) && !mvcc::is_tombstone(s.was->apply.cursor.txn.changes.front());
 }
 
 bool skips_entry(const StepScene& s, SentenceValues& v) {
@@ -76,7 +76,7 @@ std::string keys_of_lease(std::size_t count) {
 
 bool lease_over(const StepScene& s, SentenceValues& v) {
   if (!lease_ends(s, v) || !is_first_to_apply(s)) return false;
-  v.set("keys", keys_of_lease(s.was->apply.txn.txn.changes.size()));
+  v.set("keys", keys_of_lease(s.was->apply.cursor.txn.changes.size()));
   return true;
 }
 
@@ -93,7 +93,7 @@ bool lease_begins(const StepScene& s, SentenceValues& v) {
 bool lease_renewed(const StepScene& s, SentenceValues& v) {
   if (!s.runs_on(LaneKind::Handler)) return false;
   const server::HandlerLane* handler = s.was->handlers.find(s.lane->no);
-  if (handler == nullptr || handler->phase != server::HandlerLane::Phase::Refresh) return false;
+  if (handler == nullptr || phase_of(*handler) != server::CallPhase::Refresh) return false;
   const auto* renewal = of_leases<rpc::LeaseKeepAliveRequest>(handler->request);
   if (renewal == nullptr) return false;
   const lease::Lease* was = s.was->lessor.find(renewal->id);

@@ -123,8 +123,8 @@ bool skips_known_entry(const StepScene& s, SentenceValues& /*v*/) {
 }
 
 bool writes_row(const StepScene& s, SentenceValues& v) {
-  const auto& was = s.was->apply.txn.txn.changes;
-  const auto& is = s.is->apply.txn.txn.changes;
+  const auto& was = s.was->apply.cursor.txn.changes;
+  const auto& is = s.is->apply.cursor.txn.changes;
   if (is.size() <= was.size()) return false;
   const mvccpb::KeyValue& change = is.back();
   v.set("change", mvcc::is_tombstone(change)
@@ -134,9 +134,9 @@ bool writes_row(const StepScene& s, SentenceValues& v) {
 }
 
 bool looks_for_watchers(const StepScene& s, SentenceValues& v) {
-  const auto& changes = s.was->apply.txn.txn.changes;
+  const auto& changes = s.was->apply.cursor.txn.changes;
   if (changes.empty()) return false;
-  v.set("rev", s.was->apply.txn.txn.revision());
+  v.set("rev", s.was->apply.cursor.txn.revision());
   const std::size_t found = s.is->apply.notify.sends.size();
   v.set("count", found == 0 ? "no watchers" : count_text(found, "watcher"));
   return true;

@@ -32,8 +32,8 @@ const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t cl
   if (memory == nullptr) return nullptr;
   for (const auto& [no, handler] : memory->handlers) {
     const bool is_its = handler.client == server::client_address(client) && handler.call == call;
-    const bool waits = handler.phase == server::HandlerLane::Phase::WaitApply && !handler.woken;
-    if (is_its && waits && !handler.change) return &handler;
+    const bool waits = phase_of(handler) == server::CallPhase::WaitApply && !handler.woken;
+    if (is_its && waits && !holds_alternative<server::ClusterCall>(handler.kind)) return &handler;
   }
   return nullptr;
 }

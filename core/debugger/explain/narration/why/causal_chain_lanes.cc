@@ -17,6 +17,13 @@ bool is_at_work(const VolatileState& memory) {
   return memory.raft_lane.phase != RaftPhase::TakeReady;
 }
 
+// Whether the Raft loop has left the plain write and fsync of its Ready behind.
+bool has_synced(RaftPhase phase) {
+  return phase == RaftPhase::WalCut || phase == RaftPhase::SyncState ||
+         phase == RaftPhase::StoreSnap || phase == RaftPhase::Release ||
+         phase == RaftPhase::Append || phase == RaftPhase::Advance;
+}
+
 bool is_answer(MessageType type) {
   return type == MessageType::AppResp || type == MessageType::HeartbeatResp ||
          type == MessageType::VoteResp || type == MessageType::PreVoteResp ||
@@ -100,9 +107,9 @@ std::size_t CausalChain::of_raft_lane(std::size_t position, std::uint32_t member
   const raftpb::HardState& saved = memory(position - 1, member)->raft.storage().hard_state();
   const bool has_vote = ready.hard_state && (ready.hard_state->term != saved.term ||
                                              ready.hard_state->vote != saved.vote);
-  if (lane.phase > RaftPhase::WalSync && (has_vote || !ready.entries.empty())) {
+  if (has_synced(lane.phase) && (has_vote || !ready.entries.empty())) {
     return past_.lately(position - 1, of_member(member, [](const VolatileState& memory) {
-                          return memory.raft_lane.phase > RaftPhase::WalSync;
+                          return has_synced(memory.raft_lane.phase);
                         }));
   }
   if (!ready.entries.empty()) return logged_of_batch(position, member, ready.entries.back());
@@ -202,14 +209,14 @@ CausalChain::Steps CausalChain::of_tick(std::size_t position, std::uint32_t memb
 
 CausalChain::Steps CausalChain::of_handler(std::size_t position, std::uint32_t member,
                                            std::uint64_t no) {
-  using Phase = server::HandlerLane::Phase;
+  using Phase = server::CallPhase;
   const server::HandlerLane* handler = memory(position - 1, member)->handlers.find(no);
   if (handler == nullptr) return {};
-  const Phase phase = handler->phase;
+  const Phase phase = phase_of(*handler);
   const bool is_woken = handler->woken;
   Steps out{earlier(position, member, [&](const VolatileState& memory) {
     const server::HandlerLane* then = memory.handlers.find(no);
-    return then != nullptr && then->phase == phase && then->woken == is_woken;
+    return then != nullptr && phase_of(*then) == phase && then->woken == is_woken;
   })};
   const auto* range = get_if<rpc::RangeRequest>(&handler->request);
   const bool reads_alone = phase == Phase::Serve && range != nullptr && range->serializable;

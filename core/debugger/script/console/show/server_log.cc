@@ -251,7 +251,7 @@ void walk_and_warn(const sim::Timeline& timeline, std::size_t position, sim::Wor
   logger.slow_loops(was, calls);
   if (step->lane.kind != server::LaneKind::Handler) return;
   const server::HandlerLane* call = member.running().handlers.find(step->lane.no);
-  if (call != nullptr && call->phase == server::HandlerLane::Phase::Answer)
+  if (call != nullptr && phase_of(*call) == server::CallPhase::Answer)
     logger.handled(*call, world.clock_of(member.no()), calls);
 }
 

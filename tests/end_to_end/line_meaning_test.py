@@ -96,7 +96,7 @@ def test_the_restart_of_a_pasted_etcd_renews_its_lease(console):
     [
         ("lock-lasts-a-minute", "leader.keys == 2"),
         ("watch-without-leader", "not w1.canceled"),
-        ("patch-is-ignored", "count(leader.leases) == 0"),
+        ("patch-is-ignored", "all id in leader.leases: leader.ttl(id) > 10"),
     ],
 )
 def test_an_old_run_keeps_its_meaning_when_it_is_edited_or_becomes_a_script(console, run, holds):

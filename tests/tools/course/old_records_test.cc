@@ -8,6 +8,7 @@
 // Commit 02beace4 did so for records/second-edition, from the last hints and the `wrong` lines, with random answers.
 // Commit e95ddf3a did so for records/before-shortcuts. loose.json has attempts that later editions judge differently.
 // Commit 600dd7ff did so for records/before-whole-state, whose loose.json also deletes an order and grants too much.
+// Release 0.4.5 did so for records/before-one-meaning, from the solutions in docs/teaching/labs.
 #include <regex>
 #include <string>
 
@@ -110,6 +111,17 @@ TEST_P(BeforeWholeStateRecords, KeepTheirPoints) {
   }
 }
 
+class BeforeOneMeaningRecords : public OldRecords {};
+
+TEST_P(BeforeOneMeaningRecords, KeepTheirPoints) {
+  EXPECT_EQ(points_today(lab_, "right", old_file("right.json", "before-one-meaning")),
+            points_then(lab_, "right", "before-one-meaning"));
+}
+
+INSTANTIATE_TEST_SUITE_P(Labs, BeforeOneMeaningRecords,
+                         testing::Values(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17,
+                                         18, 19, 20, 29, 30, 31, 32, 33),
+                         testing::PrintToStringParamName());
 INSTANTIATE_TEST_SUITE_P(Labs, BeforeWholeStateRecords,
                          testing::Values(3, 5, 10, 13, 14, 17, 18, 30, 31),
                          testing::PrintToStringParamName());

@@ -13,8 +13,7 @@ class LabState {
   void leave_lab() { in_lab_ = false; }
   bool in_lab() const { return in_lab_; }
 
-  // Whether the run is a lab's, be it done by a student or played as a script. Its lines cannot be edited, and
-  // `campaign` acts as with --alone, because labs teach the leader lease with it and their records replay it.
+  // Whether the run is a lab's, be it done by a student or played as a script. Its lines cannot be edited.
   bool is_lab_run() const { return has_lab_script_ || in_lab_; }
   void note_lab_script() { has_lab_script_ = true; }
 

@@ -12,7 +12,7 @@
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/story_page.h"
-#include "gui/scene/base/panel_help.h"
+#include "gui/scene/views/panel_help.h"
 #include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {

@@ -1,6 +1,6 @@
 # Pictures of a world, as plain values. Whoever shows them paints them: the window, or a browser. No Qt here.
 orrery_library(scene SOURCES
-  base/icon.cc base/color.cc base/animation.cc base/panel_help.cc base/picture.cc base/text_measurer.cc base/row_list.cc
+  base/icon.cc base/color.cc base/animation.cc views/panel_help.cc base/picture.cc base/text_measurer.cc base/row_list.cc
   base/utf8_text.cc base/view_state.cc base/word_wrap.cc
   queries/cluster_checks.cc queries/invariant_status.cc queries/labels_and_tooltips.cc queries/disk_and_wal_rows.cc queries/disk_labels.cc queries/search_by_name.cc
   queries/inspect.cc queries/inspect_disk.cc queries/inspector_reflection.cc queries/entry_message_lookup.cc queries/creating_step.cc queries/backend_page_rows.cc queries/metric_samples.cc

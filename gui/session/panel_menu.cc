@@ -1,5 +1,8 @@
 #include "gui/session/panel_menu.h"
 
+#include <algorithm>
+
+#include "gui/scene/views/view_registry.h"
 #include "sim/external_node/go_raft.h"
 
 namespace orrery::gui {
@@ -26,11 +29,21 @@ std::vector<PanelGroup> program_panel_groups() {
           {"Debugging", {"next-steps", "breakpoints", "pinned", "inspector", "checks", "compare"}}};
 }
 
+bool lists(const std::vector<PanelGroup>& groups, std::string_view panel) {
+  return std::ranges::any_of(
+      groups, [&](const PanelGroup& one) { return std::ranges::count(one.panels, panel) > 0; });
+}
+
 }  // namespace
 
 std::vector<PanelGroup> panel_groups(const sim::World& world, const HasPanel& has_panel) {
   const std::string& program = world.config().program;
   std::vector<PanelGroup> out = program.empty() ? etcd_panel_groups() : program_panel_groups();
+  // A view that has no place yet goes last.
+  for (const scene::PictureRow& row : scene::picture_rows()) {
+    if (!lists(etcd_panel_groups(), row.name) && !lists(program_panel_groups(), row.name))
+      out.back().panels.emplace_back(row.name);
+  }
   for (PanelGroup& group : out) {
     std::erase_if(group.panels, [&](std::string_view panel) {
       return !has_panel(panel) ||

@@ -3,6 +3,14 @@ if(NOT ORRERY_GUI)
 endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+# These use an add-on, so a build without the add-ons leaves them out.
+if(NOT ORRERY_ADD_ONS)
+  set_source_files_properties(result_test.cc story_test.cc
+    qt/api_server_test.cc qt/articles_test.cc qt/files_test.cc qt/history_test.cc qt/menu_entries_test.cc qt/newcomer_test.cc
+    qt/same_screen_test.cc qt/screens_test.cc qt/student_function_test.cc qt/untrusted_files_test.cc
+    qt/window_space_test.cc PROPERTIES HEADER_FILE_ONLY ON)
+endif()
+
 # What pictures show, and the shell as people use it.
 orrery_test(gui
   SOURCES views_test.cc service_views_test.cc
@@ -24,7 +32,9 @@ orrery_test(window
 orrery_test(journeys SOURCES journeys/debugging_test.cc journeys/learning_test.cc journeys/own_scenario_test.cc
   USES gui LINKS Qt6::Test)
 # Anything anywhere; by itself, since it lets no socket out of the program.
-orrery_test(any_events SOURCES qt/any_events_test.cc USES gui LINKS Qt6::Test)
+if(ORRERY_ADD_ONS)
+  orrery_test(any_events SOURCES qt/any_events_test.cc USES gui LINKS Qt6::Test)
+endif()
 target_compile_definitions(window_test PRIVATE ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock")
 # Once on a real X server.
 set(under_xvfb ${CMAKE_CURRENT_SOURCE_DIR}/under_xvfb $<TARGET_FILE:orrery-gui>)

@@ -34,7 +34,11 @@ CheckedWorld::CheckedWorld(sim::World start, bool is_checking) : world_(std::mov
 bool CheckedWorld::perform(const sim::Action& action, std::vector<GuardRecord>* conditions) {
   latest_.clear();
   if (witness_) witness_->before_step(world_, action);
-  const auto act = [&] { return world_.perform_guarded(action, conditions, nullptr).has_value(); };
+  const auto act = [&] {
+    const auto done = world_.perform_guarded(action, conditions, nullptr);
+    if (!done) refusal_ = done.error();
+    return done.has_value();
+  };
   if (checks_) {
     invariants::CheckedStep step = invariants::perform_checked(*checks_, world_, action, act);
     if (!step.is_performed) return false;

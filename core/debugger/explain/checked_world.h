@@ -1,4 +1,8 @@
 // CheckedWorld is a world that checks the built-in invariants as it is stepped. A copy is a checkpoint.
+//
+// Whoever steps a world of their own uses it. RunWitness and ViolationLog watch steps that a timeline takes, and make
+// the same checks through sim/invariants/checked_step.h. The fuzzer's CheckedRun and the Raft grader's TestCluster keep
+// their own loops, because they also answer for external programs between steps, and judge those by other rules.
 #pragma once
 
 #include <cstddef>
@@ -8,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/result.h"
 #include "base/violation.h"
 #include "explain/result/run_witness.h"
 #include "sim/invariants/world_checks.h"
@@ -38,6 +43,8 @@ class CheckedWorld {
 
   // Returns false if the action is not possible. Throws ContractViolation as World does.
   bool perform(const sim::Action& action, std::vector<GuardRecord>* conditions = nullptr);
+  // Why perform() last returned false.
+  const Error& refusal() const { return refusal_; }
 
   // Makes it keep what the clients' results need. requires: no step has been taken
   void keep_results() { witness_.emplace(); }
@@ -48,6 +55,8 @@ class CheckedWorld {
   const sim::World& world() const { return world_; }
   void record_bugs(switches::BugRecorder* recorder) { world_.record_bugs(recorder); }
 
+  // requires: it is checking
+  const invariants::WorldChecks& checks() const { return *checks_; }
   // The first violation of each invariant so far.
   const std::vector<FoundViolation>& found() const { return found_; }
   // What the last action violated.
@@ -65,6 +74,7 @@ class CheckedWorld {
   std::optional<result::RunWitness> witness_;
   std::vector<FoundViolation> found_;
   Violations latest_;
+  Error refusal_;
 };
 
 }  // namespace orrery::explain

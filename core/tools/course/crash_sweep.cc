@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "explain/checked_world.h"
 #include "explain/recovery.h"
-#include "sim/invariants/checked_step.h"
 #include "sim/invariants/world_checks.h"
 
 namespace orrery::course {
@@ -15,56 +15,49 @@ std::string first_of(const Violations& broken) {
   return broken.empty() ? "" : broken.front().invariant + ": " + broken.front().sentence;
 }
 
-// A world and the state of its invariant checks.
-struct Watched {
-  sim::World world;
-  invariants::WorldChecks seen;
+// Returns the first invariant that the action violates, or an empty string.
+Result<std::string> violation_by(const sim::Action& action, explain::CheckedWorld& run) {
+  if (!run.perform(action)) return fail(run.refusal());
+  Violations broken = run.latest();
+  // error_from() has its own words for a panic during a start.
+  if (holds_alternative<sim::Restart>(action))
+    std::erase_if(broken,
+                  [](const Violation& one) { return one.invariant == explain::kPanicInvariant; });
+  return first_of(broken);
+}
 
-  // Returns the first violated invariant, or an empty string.
-  Result<std::string> perform(const sim::Action& action) {
-    Result<void> done;
-    invariants::CheckedStep step = invariants::perform_checked(seen, world, action, [&] {
-      done = world.perform(action);
-      return done.has_value();
-    });
-    if (!done) return fail(done.error());
-    // error_from() has its own words for a panic during a start.
-    return first_of(holds_alternative<sim::Restart>(action) ? step.violations : step.take_all());
-  }
-
-  // The same, but also reports an action that cannot be performed, and a member that does not start.
-  std::string error_from(const sim::Action& action) {
-    const auto done = perform(action);
-    if (!done || !done->empty()) return done ? *done : done.error().detail;
-    const auto* restart = get_if<sim::Restart>(&action);
-    if (restart == nullptr || world.member(restart->member).up()) return {};
-    return text("n{} does not start: {}", restart->member,
-                world.member(restart->member).panic_text());
-  }
-};
+// The same, but also reports an action that cannot be performed, and a member that does not start.
+std::string error_from(const sim::Action& action, explain::CheckedWorld& run) {
+  const auto done = violation_by(action, run);
+  if (!done || !done->empty()) return done ? *done : done.error().detail;
+  const auto* restart = get_if<sim::Restart>(&action);
+  if (restart == nullptr || run.world().member(restart->member).up()) return {};
+  return text("n{} does not start: {}", restart->member,
+              run.world().member(restart->member).panic_text());
+}
 
 // Describes what is wrong with the recovery from this crash, or returns an empty string.
-std::string recover(Watched run, std::uint32_t member, const disk::CrashOutcome& survivors,
-                    std::uint64_t budget) {
+std::string recover(explain::CheckedWorld run, std::uint32_t member,
+                    const disk::CrashOutcome& survivors, std::uint64_t budget) {
   std::string error;
   const auto perform = [&](const sim::Action& action) {
-    error = run.error_from(action);
+    error = error_from(action, run);
     return error.empty();
   };
-  if (!std::ranges::all_of(explain::power_failure_of(run.world, member, survivors), perform))
+  if (!std::ranges::all_of(explain::power_failure_of(run.world(), member, survivors), perform))
     return error;
-  const auto next = [&](std::uint64_t) { return run.world.next(); };
-  switch (explain::recover(run.world, budget, next, perform)) {
+  const auto next = [&](std::uint64_t) { return run.world().next(); };
+  switch (explain::recover(run.world(), budget, next, perform)) {
     case explain::RecoveryEnd::Stopped: return error;
     case explain::RecoveryEnd::OutOfEvents:
       return "the simulation ran out of events before the cluster recovered";
     case explain::RecoveryEnd::OutOfSteps:
       return text("the cluster has not settled after {} steps: {}", budget,
-                  invariants::why_unsettled(run.world).value_or("there is no leader"));
+                  invariants::why_unsettled(run.world()).value_or("there is no leader"));
     case explain::RecoveryEnd::Settled: break;
   }
-  const Violations whole = run.seen.run_violations(run.world);
-  return first_of(whole.empty() ? invariants::state_violations(run.world) : whole);
+  const Violations whole = run.checks().run_violations(run.world());
+  return first_of(whole.empty() ? invariants::state_violations(run.world()) : whole);
 }
 
 // The members to crash at this step. 0 means all at once.
@@ -77,9 +70,9 @@ std::vector<std::uint32_t> whom(const sim::World& world, bool each_alone) {
   return out;
 }
 
-void crash_with_every_policy(const Watched& run, SweepFinding finding, const SweepOptions& options,
-                             SweepReport& report) {
-  for (const disk::CrashOutcome& survivors : sweep_policies(run.world)) {
+void crash_with_every_policy(const explain::CheckedWorld& run, SweepFinding finding,
+                             const SweepOptions& options, SweepReport& report) {
+  for (const disk::CrashOutcome& survivors : sweep_policies(run.world())) {
     ++report.crashes;
     finding.what = recover(run, finding.member, survivors, options.budget_steps);
     if (finding.what.empty()) continue;
@@ -112,18 +105,17 @@ std::vector<disk::CrashOutcome> sweep_policies(const sim::World& world) {
 Result<SweepReport> sweep(const sim::Timeline& timeline, const SweepOptions& options,
                           const SweepProgress& progress) {
   SweepReport report;
-  Watched run{.world = sim::World(timeline.config()), .seen = {}};
+  explain::CheckedWorld run(sim::World(timeline.config()), /*is_checking=*/true);
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   for (std::size_t step = 1; step <= length; ++step) {
     const sim::Action& action = timeline.action_before(step);
-    const auto done = run.perform(action);
-    if (!done) return fail(done.error());
+    if (!run.perform(action)) return fail(run.refusal());
     if (step < options.from || (step - options.from) % options.every != 0) continue;
     ++report.steps;
     SweepFinding finding;
     finding.step = step;
     finding.action = sim::to_text(action);
-    for (const std::uint32_t member : whom(run.world, options.each_alone)) {
+    for (const std::uint32_t member : whom(run.world(), options.each_alone)) {
       finding.member = member;
       crash_with_every_policy(run, finding, options, report);
     }

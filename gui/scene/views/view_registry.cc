@@ -63,13 +63,14 @@ Picture of_storage(const RunFacts& run, const Scene& scene) {
                                             : of_scene<draw_program_storage>(run, scene);
 }
 
-constexpr PictureRow of_cluster(const char* name, const char* title, DrawView draw) {
-  return {.name = name, .title = title, .draw = draw};
+constexpr PictureRow of_cluster(const char* name, const char* title, const char* help,
+                                DrawView draw) {
+  return {.name = name, .title = title, .help = help, .draw = draw};
 }
 
-constexpr PictureRow of_member(const char* name, const char* title, DrawView draw,
+constexpr PictureRow of_member(const char* name, const char* title, const char* help, DrawView draw,
                                MemberTopic topic = MemberTopic::Store) {
-  return {.name = name, .title = title, .draw = draw, .of_one = true, .topic = topic};
+  return {.name = name, .title = title, .help = help, .draw = draw, .of_one = true, .topic = topic};
 }
 
 Picture metrics_of(const RunFacts& run, const Scene& scene) {
@@ -95,40 +96,86 @@ Picture crash_outcome_of(const Scene& scene) {
 }
 
 constexpr std::array kPictureRows{
-    of_cluster("cluster", "Cluster", of_changes<draw_cluster>),
-    of_cluster("messages", "Messages", messages_of),
-    of_cluster("raft-logs", "Raft logs", of_named_changes<draw_raft_logs, ChangeView::Logs>),
+    of_cluster("cluster", "Cluster",
+               "The members, their links and the messages in flight. Click one to act on it.",
+               of_changes<draw_cluster>),
+    of_cluster("messages", "Messages", "A sequence diagram of the messages that led to this step.",
+               messages_of),
+    of_cluster("raft-logs", "Raft logs",
+               "Each member's Raft log, aligned by index to show where the logs match.",
+               of_named_changes<draw_raft_logs, ChangeView::Logs>),
     of_member("revisions", "Revisions",
+              "One member's MVCC history, with a row per key and a column per revision.",
               of_etcd<of_named_changes<draw_revisions, ChangeView::Revisions>>),
     of_member("watchers", "Watcher groups",
+              "One member's watchers in their three groups: synced, unsynced and victims.",
               of_etcd<of_named_changes<draw_watchers, ChangeView::Watchers>>,
               MemberTopic::Watchers),
-    of_member("interval-tree", "Interval tree",
-              of_etcd<of_named_changes<draw_interval_tree, ChangeView::Tree>>,
-              MemberTopic::Watchers),
-    of_member("storage", "Storage", of_storage<draw_storage>),
-    of_member("disk", "Disk", of_etcd<of_scene<draw_disk>>),
-    of_member("pages", "Pages", of_etcd<of_scene<draw_pages>>),
-    of_cluster("metrics", "Metrics", of_etcd<metrics_of>),
-    of_member("compare", "Side by side", draw_side_by_side),
-    of_member("frames", "Frames", of_etcd<of_scene<draw_frames>>, MemberTopic::Watchers),
-    of_member("old-watch", "v2 watch", of_etcd<of_scene<draw_old_watch>>),
-    of_cluster("events", "Events", of_requests<draw_events>),
-    of_cluster("request-trace", "Request trace", of_requests<draw_request_trace>),
-    of_member("auth", "Auth", of_etcd<of_requests<draw_auth>>),
-    of_cluster("transaction", "Transaction", of_etcd<of_requests<draw_transaction>>),
-    of_cluster("leases", "Leases", of_etcd<of_requests<draw_leases>>),
-    of_cluster("clients", "Clients", of_scene<draw_clients>),
-    of_cluster("evidence", "Evidence", of_etcd<evidence_of>),
-    of_cluster("programs", "Programs", of_scene<draw_programs>),
+    of_member(
+        "interval-tree", "Interval tree",
+        "The interval tree that finds the range watchers for a key. After a range joins or leaves, "
+        "its footer steps through the moves.",
+        of_etcd<of_named_changes<draw_interval_tree, ChangeView::Tree>>, MemberTopic::Watchers),
+    of_member("storage", "Storage",
+              "One member's write path: requests, log and store, in memory and on disk.",
+              of_storage<draw_storage>),
+    of_member("disk", "Disk", "One member's files: what is fsynced, and what a crash may lose.",
+              of_etcd<of_scene<draw_disk>>),
+    of_member("pages", "Pages",
+              "The pages of the backend file, beside the batch that is not yet committed to it.",
+              of_etcd<of_scene<draw_pages>>),
+    of_cluster("metrics", "Metrics", "The members' metrics side by side, and charted over time.",
+               of_etcd<metrics_of>),
+    of_member("compare", "Side by side",
+              "Any view of two runs at the same moment, and what happened in each. Differences are "
+              "marked.",
+              draw_side_by_side),
+    of_member(
+        "frames", "Frames",
+        "One member's HTTP/2 connections: streams, flow-control windows and frames in flight.",
+        of_etcd<of_scene<draw_frames>>, MemberTopic::Watchers),
+    of_member("old-watch", "v2 watch",
+              "The event history of etcd v2 (a ring buffer) and the clients that poll it.",
+              of_etcd<of_scene<draw_old_watch>>),
+    of_cluster(
+        "events", "Events",
+        "Requests, messages, disk writes, timers and faults. Click a request to trace it, or a "
+        "row's arrow to decode it.",
+        of_requests<draw_events>),
+    of_cluster("request-trace", "Request trace",
+               "One request's way through the members. Click a bar to go to its step.",
+               of_requests<draw_request_trace>),
+    of_member("auth", "Auth",
+              "A user's permissions as ranges of keys, and the request's lookups in them.",
+              of_etcd<of_requests<draw_auth>>),
+    of_cluster("transaction", "Transaction",
+               "A transaction's compares with their actual values, and the branch taken.",
+               of_etcd<of_requests<draw_transaction>>),
+    of_cluster("leases", "Leases",
+               "Each lease's time left on the leader, its keys and its last renewal.",
+               of_etcd<of_requests<draw_leases>>),
+    of_cluster("clients", "Clients",
+               "Every request from invocation to response, grouped by client.",
+               of_scene<draw_clients>),
+    of_cluster(
+        "evidence", "Evidence",
+        "Which members have each acknowledged write, and the evidence for each possible cause "
+        "of a divergence.",
+        of_etcd<evidence_of>),
+    of_cluster(
+        "programs", "Programs",
+        "When your own program runs as a cluster member: the events that it received, and its "
+        "responses.",
+        of_scene<draw_programs>),
 };
 
 // Storage with "If it crashed now" switched on.
 constexpr PictureRow kAfterCrashRow =
-    of_member("after-crash", "Storage", of_storage<crash_outcome_of>);
+    of_member("after-crash", "Storage", "", of_storage<crash_outcome_of>);
 
 // The map of Goroutines, for figures.
-constexpr PictureRow kMemberMapRow = of_member("member-map", "Goroutines", of_etcd<member_map_of>);
+constexpr PictureRow kMemberMapRow =
+    of_member("member-map", "Goroutines", "", of_etcd<member_map_of>);
 
 struct ViewAlias {
   std::string_view old_name;

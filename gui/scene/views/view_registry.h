@@ -16,6 +16,7 @@ namespace orrery::scene {
 struct PictureRow {
   const char* name;   // "raft-logs"
   const char* title;  // "Raft logs"
+  const char* help;   // what F1 says about it
   Picture (*draw)(const RunFacts& run, const Scene& scene);
   bool of_one = false;                     // shows only the selected member
   MemberTopic topic = MemberTopic::Store;  // decides which member that is

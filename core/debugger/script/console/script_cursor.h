@@ -1,6 +1,9 @@
 // ScriptCursor is how every script is played: it hands out the commands in order, collects what each block prints, and
 // says when that is due to be compared. Its callers differ only in who executes a command, and in which errors stop
 // them. play_script() runs it to the end, and session/script_player.h one command at a time.
+//
+// Two players take no Script: LinePlayer plays a scenario's lines, whose errors are results, and the fuzzer's
+// ScenarioPlayer plays generated actions on a bare world, for speed.
 #pragma once
 
 #include <cstddef>

@@ -1,9 +1,10 @@
-#include "gui/scene/base/panel_help.h"
+#include "gui/scene/views/panel_help.h"
 
 #include <algorithm>
 #include <array>
 
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/views/view_registry.h"
 
 namespace orrery::scene {
 namespace {
@@ -13,6 +14,7 @@ struct PartRow {
   const char* description;
 };
 
+// The parts of the window that are no views. A view has its help in its row.
 constexpr std::array kParts{
     PartRow{"start-figure",
             "A live etcd cluster. Click a member to crash it, and drag the slider back to rewind."},
@@ -60,46 +62,6 @@ constexpr std::array kParts{
     PartRow{"parted",
             "The logs of the opened members, side by side. Entries that diverge have a red "
             "background."},
-    PartRow{"cluster",
-            "The members, their links and the messages in flight. Click one to act on it."},
-    PartRow{"messages", "A sequence diagram of the messages that led to this step."},
-    PartRow{"storage", "One member's write path: requests, log and store, in memory and on disk."},
-    PartRow{"metrics", "The members' metrics side by side, and charted over time."},
-    PartRow{"compare",
-            "Any view of two runs at the same moment, and what happened in each. Differences are "
-            "marked."},
-    PartRow{"raft-logs", "Each member's Raft log, aligned by index to show where the logs match."},
-    PartRow{"revisions",
-            "One member's MVCC history, with a row per key and a column per revision."},
-    PartRow{"watchers",
-            "One member's watchers in their three groups: synced, unsynced and victims."},
-    PartRow{
-        "interval-tree",
-        "The interval tree that finds the range watchers for a key. After a range joins or leaves, "
-        "its footer steps through the moves."},
-    PartRow{"frames",
-            "One member's HTTP/2 connections: streams, flow-control windows and frames in flight."},
-    PartRow{"old-watch",
-            "The event history of etcd v2 (a ring buffer) and the clients that poll it."},
-    PartRow{"events",
-            "Requests, messages, disk writes, timers and faults. Click a request to trace it, or a "
-            "row's arrow to decode it."},
-    PartRow{"request-trace",
-            "One request's way through the members. Click a bar to go to its step."},
-    PartRow{"auth", "A user's permissions as ranges of keys, and the request's lookups in them."},
-    PartRow{"transaction",
-            "A transaction's compares with their actual values, and the branch taken."},
-    PartRow{"leases", "Each lease's time left on the leader, its keys and its last renewal."},
-    PartRow{"clients", "Every request from invocation to response, grouped by client."},
-    PartRow{"evidence",
-            "Which members have each acknowledged write, and the evidence for each possible cause "
-            "of a divergence."},
-    PartRow{"disk", "One member's files: what is fsynced, and what a crash may lose."},
-    PartRow{"pages",
-            "The pages of the backend file, beside the batch that is not yet committed to it."},
-    PartRow{"programs",
-            "When your own program runs as a cluster member: the events that it received, and its "
-            "responses."},
     PartRow{"next-steps", "Every step that can run next. Enter runs the selected one."},
     PartRow{"console", "Every action appears here as a command. Type help to list the commands."},
     PartRow{"lab", "The lab's instructions, questions and text."},
@@ -143,6 +105,9 @@ constexpr std::array kParts{
 }  // namespace
 
 std::string_view part_description(std::string_view name) {
+  for (const PictureRow& row : picture_rows()) {
+    if (name == row.name) return row.help;
+  }
   const auto found =
       std::ranges::find_if(kParts, [&](const PartRow& part) { return name == part.name; });
   return found == kParts.end() ? std::string_view() : found->description;

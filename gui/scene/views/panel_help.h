@@ -5,7 +5,7 @@
 
 namespace orrery::scene {
 
-// The help text for a panel name such as "stage" or "raft-logs". Empty if there is none.
+// The help text for a panel name such as "console" or "raft-logs". Empty if there is none.
 std::string_view part_description(std::string_view name);
 
 }  // namespace orrery::scene

@@ -6,6 +6,8 @@ import codecs
 import os
 from pathlib import Path
 
+from roster import Trouble
+
 from places import LABS
 
 # The same files as make_site.py packs of a built-in lab.
@@ -27,10 +29,13 @@ def lab_folders() -> dict[str, Path]:
 
 
 def read_text(file: Path) -> str:
-    """Reads a file as any editor saves it."""
+    """Reads UTF-8, or UTF-16 with a byte-order mark. Only starter code may have other bytes, which a compiler ignores."""
     data = file.read_bytes()
     is_wide = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = data.decode("utf-16" if is_wide else "utf-8-sig", "replace")
+    try:
+        text = data.decode("utf-16" if is_wide else "utf-8-sig", "strict" if file.suffix in (".crank", ".md") else "replace")
+    except UnicodeDecodeError as error:
+        raise Trouble(f"{file}: byte {error.start + 1} is not UTF-8; save the file as UTF-8") from None
     return text.replace("\r\n", "\n").replace("\r", "\n")
 
 

@@ -9,8 +9,7 @@
 
 namespace orrery::course {
 
-// Accepts UTF-8, UTF-16, UTF-32 and every encoding that extends ASCII. Nothing says which of the latter a file has, so
-// their non-ASCII characters become other letters, which the compiler accepts in comments, strings and names.
+// A byte that is not UTF-8 becomes U+FFFD. Such bytes stand in comments and strings, where their meaning does not matter.
 std::string source_text(std::string_view bytes);
 
 // The same for a file. Errors: it cannot be read, or is not plain text, such as a word processor's document.

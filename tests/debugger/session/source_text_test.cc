@@ -14,7 +14,6 @@
 #include "course/lab_catalog.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
-#include "script/language/text/encoding.h"
 #include "source_dir.h"
 
 namespace orrery::course {
@@ -43,28 +42,20 @@ std::string with_each(std::string_view source, char old, std::string_view replac
   return out;
 }
 
-// ASCII text in code units of this many bytes.
-std::string widened(std::string_view ascii, std::size_t width, bool is_big_endian, bool has_mark) {
-  std::vector<unsigned> codes(has_mark ? 1 : 0, 0xfeff);
-  for (const char one : ascii) codes.push_back(static_cast<unsigned>(one));
-  std::string out;
-  for (const unsigned code : codes) {
-    for (std::size_t i = 0; i < width; ++i)
-      out += static_cast<char>(code >> (8 * (is_big_endian ? width - 1 - i : i)));
-  }
+std::string in_utf16(std::string_view ascii, bool is_big_endian) {
+  std::string out = is_big_endian ? "\xfe\xff" : "\xff\xfe";
+  for (const char one : ascii)
+    out += is_big_endian ? std::string{'\0', one} : std::string{one, '\0'};
   return out;
 }
 
 std::vector<std::string> ways_to_save(const std::string& ascii) {
   std::vector<std::string> out{"\xef\xbb\xbf" + ascii, ascii + "\x1a",
-                               with_each(ascii, ' ', "\u00a0"), with_each(ascii, ' ', "\xa0"),
-                               with_each(ascii, ' ', "\u3000")};
+                               with_each(ascii, ' ', "\u00a0"), with_each(ascii, ' ', "\u3000")};
   for (const char* ending : {"\n", "\r\n", "\r", "\r\r\n"}) {
     out.push_back(with_each(ascii, '\n', ending));
-    for (unsigned form = 0; form < 8; ++form) {
-      out.push_back(widened(with_each(ascii, '\n', ending), (form & 1U) == 0 ? 2 : 4,
-                            (form & 2U) != 0, (form & 4U) != 0));
-    }
+    for (const bool is_big_endian : {false, true})
+      out.push_back(in_utf16(with_each(ascii, '\n', ending), is_big_endian));
   }
   return out;
 }
@@ -77,15 +68,16 @@ TEST(SourceText, EveryEncodingAndLineEndingGivesTheSameText) {
   }
 }
 
-TEST(SourceText, NoDoubleByteCharacterEndsInABackslash) {
-  for (int first = 0x81; first <= 0xfe; ++first) {
-    const std::string letter{static_cast<char>(first), '\\'};
-    const std::string source = source_text(text("// {0}\r\nputs(\"{0}\" \"{0}\\n\");", letter));
+TEST(SourceText, ACodePageIsAcceptedUnlessItWouldHideALineFromTheCompiler) {
+  const platform::TempDirectory scratch;
+  const std::string file = scratch.folder() + "/vote.cc";
+  ASSERT_TRUE(platform::write_file(file, "// J\xf6rg\r\nint x;"));
+  EXPECT_EQ(read_source(file), "// J\ufffdrg\nint x;");
 
-    EXPECT_FALSE(script::foreign_byte(source)) << first;
-    EXPECT_EQ(source.find('\\'), source.size() - 5) << first;
-    EXPECT_EQ(source_text(source), source) << first;
-  }
+  ASSERT_TRUE(platform::write_file(file, "int x;\r\n// \x94\\\r\nint y;"));
+  const auto source = read_source(file);
+  ASSERT_FALSE(source);
+  EXPECT_THAT(source.error().detail, testing::HasSubstr("vote.cc:2: this line is not UTF-8"));
 }
 
 TEST(SourceText, ADocumentIsRefusedWithItsKind) {

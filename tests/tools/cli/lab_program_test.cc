@@ -324,11 +324,10 @@ TEST(LabProgram, CtrlCAtAnyMomentNeverEndsTheConsole) {
 TEST(LabProgram, AFileOfAnyNameAndEncodingIsGradedAndItsFailureOpensWithoutEarlierGrading) {
   const platform::TempDirectory home;
   const std::string file = home.folder() + "/Save Index (1).CPP.txt";
-  // The comment ends in a Shift-JIS character whose second byte is a backslash.
   ASSERT_TRUE(platform::write_file(
       file,
       "#include \"server/lanes/apply/save_index.h\"\r\nnamespace orrery::server {\r\n"
-      "bool must_save_index(const EndingEntry& entry, const switches::BugSet&) {  // \x94\x5c\r\n"
+      "bool must_save_index(const EndingEntry& entry, const switches::BugSet&) {  // \xd5\xc5\r\n"
       "  return entry.request != nullptr;\r\n}\r\n}\r\n"));
 
   const ProcessResult result =

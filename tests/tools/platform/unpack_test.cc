@@ -190,27 +190,27 @@ TEST_F(Unpack, FileNamesAreConvertedToUtf8AndTruncatedTo255Bytes) {
       file("a.zip", zip_of({{"J\x94rg/a.txt", ""}, {far, ""}, {letters, ""}, {wide + ".cc", ""}})));
   ASSERT_TRUE(unpacked);
   const std::string& folder = (*unpacked)->folder();
-  EXPECT_TRUE(file_exists(folder + "/J\u00f6rg/a.txt"));
+  EXPECT_TRUE(file_exists(folder + "/J%94rg/a.txt"));
   EXPECT_TRUE(file_exists(folder + "/" + std::string(255, 'd') + "/vote.cc"));
   EXPECT_TRUE(file_exists(folder + "/" + letters));
   EXPECT_TRUE(file_exists(folder + "/" + wide.substr(0, std::size_t{84} * 3) + ".cc"));
 }
 
-TEST_F(Unpack, NamesInALegacyCodePageAreConverted) {
-  const auto names_of = [&](const char* locale, const std::vector<Packed>& files) {
-    ::setenv("LC_ALL", locale, 1);
+TEST_F(Unpack, NamesInACodePageAreConvertedOnlyIfTheUserNamesIt) {
+  const auto names_of = [&](const char* encoding, const std::vector<Packed>& files) {
+    ::setenv("ORRERY_ARCHIVE_ENCODING", encoding, 1);
     const auto unpacked = unpack(file("a.zip", zip_of(files)));
-    ::unsetenv("LC_ALL");
+    ::unsetenv("ORRERY_ARCHIVE_ENCODING");
     return unpacked ? names_in((*unpacked)->folder()) : std::vector{unpacked.error().detail};
   };
   // The second name is also valid UTF-8.
   const std::vector<Packed> gbk{{"\xd5\xc5\xc8\xfd/a", ""}, {"\xd0\xbb\xd0\xa1/a", ""}};
-  EXPECT_THAT(names_of("zh_CN.UTF-8", gbk), ElementsAre("张三", "谢小"));
-  EXPECT_THAT(names_of("C", gbk), ElementsAre("张三", "谢小"));
+  EXPECT_THAT(names_of("GBK", gbk), ElementsAre("张三", "谢小"));
+  EXPECT_THAT(names_of("", {gbk.front()}), ElementsAre("%D5%C5%C8%FD"));
   // The second byte is a backslash.
-  EXPECT_THAT(names_of("ja_JP.UTF-8", {{"\x94\x5c\x93\x63/a", ""}}), ElementsAre("能田"));
-  EXPECT_THAT(names_of("ru_RU.UTF-8", {{"\x88\xa2\xa0\xad/a", ""}}), ElementsAre("Иван"));
-  EXPECT_THAT(names_of("C", {{"Jörg/a", ""}}), ElementsAre("Jörg"));
+  EXPECT_THAT(names_of("CP932", {{"\x94\x5c\x93\x63/a", ""}}), ElementsAre("能田"));
+  EXPECT_THAT(names_of("CP866", {{"\x88\xa2\xa0\xad/a", ""}}), ElementsAre("Иван"));
+  EXPECT_THAT(names_of("GBK", {{"Jörg/a", ""}}), ElementsAre("Jörg"));
 }
 
 TEST_F(Unpack, ReadsWhatTarWrites) {

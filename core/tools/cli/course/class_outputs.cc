@@ -87,11 +87,15 @@ Result<course::Download> class_download(const GradeOptions& options,
                       ? classroom_download(options.folder, labs, expected)
                       : course::read_download(options.folder, expected);
   if (!download) return download;
-  if (!download->encoding.empty()) {
-    err(
-        text("orrery: some file names are not UTF-8 and were read as {}. If they look wrong, set "
-             "ORRERY_ARCHIVE_ENCODING, for example to GBK, BIG5, CP932 or CP866.\n",
-             download->encoding));
+  // A student's name that cannot be read would reach the gradebook, and match nobody in the roster.
+  const auto has_escapes = [](const course::StudentSubmission& one) {
+    return one.owner.name.find('%') != std::string::npos;
+  };
+  if (download->has_escaped_names && std::ranges::any_of(download->students, has_escapes)) {
+    return fail(Errc::InvalidArgument,
+                text("{}: some students' names are not UTF-8; set ORRERY_ARCHIVE_ENCODING to their "
+                     "encoding, such as CP437, CP866, GBK, BIG5 or CP932",
+                     options.folder));
   }
   if (!download->students.empty()) {
     if (options.roster.empty()) return download;

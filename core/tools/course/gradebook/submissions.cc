@@ -128,7 +128,7 @@ class Finder {
 
   std::vector<Found> found() && { return std::move(found_); }
 
-  const std::string& encoding() const { return encoding_; }
+  bool has_escaped_names() const { return has_escaped_names_; }
   const ScratchFolders& extracted() const { return extracted_; }
 
  private:
@@ -168,7 +168,7 @@ class Finder {
       if (one.name.empty() && shown.empty()) return fail(one.error);
       add_unread(shown, one);
     }
-    if (encoding_.empty()) encoding_ = archive.encoding;
+    has_escaped_names_ = has_escaped_names_ || archive.has_escaped_names;
     if (finds_programs_) extracted_.push_back(archive.files);
     add_folder(archive.files->folder(), shown);
     return {};
@@ -200,9 +200,9 @@ class Finder {
   std::vector<std::string> beside_program_;
   ScratchFolders extracted_;  // kept because programs are graded from disk
   std::vector<Found> found_;
-  std::string entry_;             // the real path of the class directory's entry that is being read
-  std::string encoding_;          // assumed for names that are not UTF-8
-  std::set<std::string> around_;  // the enclosing folders, to detect cycles
+  std::string entry_;  // the real path of the class directory's entry that is being read
+  bool has_escaped_names_ = false;
+  std::set<std::string> around_;              // the enclosing folders, to detect cycles
   std::uint64_t* remaining_bytes_ = nullptr;  // remaining size budget of the current archive
   int depth_ = 0;                             // archives around it
 };
@@ -511,7 +511,7 @@ void set_aside_other_labs(std::vector<Found>& found, const FolderLayout& layout,
 }
 
 std::vector<Found> classified(Finder finder, const ExpectedWork& expected, Download& download) {
-  download.encoding = finder.encoding();
+  download.has_escaped_names = finder.has_escaped_names();
   download.scratch = finder.extracted();
   std::vector<Found> out = std::move(finder).found();
   for (Found& one : out) {

@@ -56,7 +56,7 @@ struct Download {
   Platform platform = Platform::None;
   std::vector<StudentSubmission> students = {};  // sorted by name
   std::vector<std::string> unassigned = {};      // files of no student, each with the reason
-  std::string encoding = {};                     // assumed for file names that are not UTF-8
+  bool has_escaped_names = false;                // some file names are not UTF-8
   ScratchFolders scratch = {};                   // holds the extracted programs
 };
 

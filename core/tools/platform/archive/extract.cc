@@ -195,13 +195,19 @@ class ArchiveReader {
   bool has_failed_ = false;
 };
 
-// The names up to the first damaged header. Fails if the central directory is unreadable.
-Result<std::vector<std::string>> zip_names(const std::string& path) {
+// Looks at the names up to the first damaged header. Fails if the central directory is unreadable.
+Result<bool> has_foreign_zip_name(const std::string& path) {
   ArchiveReader reader(path, ArchiveFormat::Zip);
   if (!reader.is_open()) return damaged_archive();
-  std::vector<std::string> out;
-  while (reader.next().value_or(false)) out.push_back(reader.name());
-  return out;
+  while (reader.next().value_or(false)) {
+    if (!is_utf8_name(reader.name())) return true;
+  }
+  return false;
+}
+
+std::string name_for_folder(ArchiveName name, NewFolder& folder) {
+  folder.has_escaped_names = folder.has_escaped_names || name.is_escaped;
+  return std::move(name.text);
 }
 
 // The files of a zip are independent, so one student's damaged file does not cost the others theirs.
@@ -209,10 +215,8 @@ Result<void> extract_zip(const std::string& path, NewFolder& folder,
                          const ProgressCallback& progress_callback) {
   // Each restart reads the headers again, so their number is limited.
   constexpr int kMaxRestarts = 100;
-  const auto names = zip_names(path);
-  if (!names) return fail(names.error());
-  const NameEncoding encoding(*names);
-  folder.encoding = encoding.name();
+  const Result<bool> is_foreign = has_foreign_zip_name(path);
+  if (!is_foreign) return fail(is_foreign.error());
   std::optional<ArchiveReader> reader(std::in_place, path, ArchiveFormat::Zip);
   int restarts = 0;
   for (std::size_t done = 0;; ++done) {
@@ -224,7 +228,7 @@ Result<void> extract_zip(const std::string& path, NewFolder& folder,
     if (!has_next) folder.unread.push_back({.error = has_next.error()});
     if (!has_next.value_or(false)) return {};
     if (!reader->is_regular_file()) continue;
-    const std::string name = encoding.to_utf8(reader->name());
+    const std::string name = name_for_folder(decoded_name(reader->name(), *is_foreign), folder);
     const auto copied = reader->copy_to(folder, name, progress_callback);
     if (!copied && ends_unpacking(copied.error())) return copied;
     if (!copied) folder.unread.push_back({.name = name, .error = copied.error()});
@@ -241,7 +245,7 @@ std::string uncompressed_name(const std::string& path) {
 
 // Where an entry of a tar archive is extracted to, relative to the folder.
 std::string extracted_name(const std::string& entry) {
-  const std::string name = NameEncoding({entry}).to_utf8(entry);
+  const std::string name = decoded_name(entry).text;
   std::string out;
   for (const std::string_view part : split_fields(name, "/\\")) {
     if (part != "." && part != "..") out.append("/").append(part);
@@ -279,9 +283,8 @@ Result<void> extract_entries(ArchiveReader& reader, const std::string& path, New
     }
     if (!reader.is_regular_file()) continue;
     const std::string name = reader.is_single_file() ? uncompressed_name(path) : reader.name();
-    const NameEncoding encoding({name});
-    if (folder.encoding.empty()) folder.encoding = encoding.name();
-    const auto copied = reader.copy_to(folder, encoding.to_utf8(name), progress_callback);
+    const auto copied =
+        reader.copy_to(folder, name_for_folder(decoded_name(name), folder), progress_callback);
     if (!copied) return copied;
   }
 }

@@ -1,11 +1,9 @@
-// NameEncoding converts the file names of an archive to UTF-8. Windows writes zip names in the code page of its
-// language and does not say which, so the encoding is taken from ORRERY_ARCHIVE_ENCODING, then from the language of the
-// user's locale, and is otherwise guessed from the names.
+// Converts the file names of an archive to UTF-8. Windows writes zip names in the code page of its language and does
+// not say which, so the user names it in ORRERY_ARCHIVE_ENCODING.
 #pragma once
 
 #include <optional>
 #include <string>
-#include <vector>
 
 namespace orrery::platform {
 
@@ -13,18 +11,14 @@ namespace orrery::platform {
 std::optional<std::string> transcoded(std::string bytes, const std::string& encoding,
                                       const char* target);
 
-class NameEncoding {
- public:
-  // `names` are as the archive has them.
-  explicit NameEncoding(const std::vector<std::string>& names);
-
-  // The encoding's name for iconv, or an empty string if all names are UTF-8.
-  const std::string& name() const { return encoding_; }
-  // A byte that is invalid in the encoding becomes %XX, so that different names stay different.
-  std::string to_utf8(const std::string& name) const;
-
- private:
-  std::string encoding_;
+struct ArchiveName {
+  std::string text = {};
+  // It is neither UTF-8 nor in the user's encoding. Its bytes became %XX, so that different names stay different.
+  bool is_escaped = false;
 };
+
+// A short name in a code page can happen to be valid UTF-8, so the caller says whether another name of the archive is not.
+ArchiveName decoded_name(const std::string& bytes, bool has_foreign_sibling = false);
+bool is_utf8_name(const std::string& bytes);
 
 }  // namespace orrery::platform

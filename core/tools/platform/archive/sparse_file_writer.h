@@ -23,7 +23,7 @@ struct NewFolder {
   std::string path = {};
   std::uint64_t remaining_bytes = kMaxStoredBytes;  // the number of bytes that may still be stored
   std::vector<Unread> unread = {};
-  std::string encoding = {};  // the encoding assumed for the names; empty if UTF-8
+  bool has_escaped_names = false;  // see ArchiveName
 };
 
 class NewFile {

@@ -76,8 +76,9 @@ Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& rema
   const auto done = extract(path, mark->packing, folder, progress_callback);
   remaining_bytes = folder.remaining_bytes;
   if (!done) return fail(done.error());
-  return Unpacked{
-      .files = scratch, .unread = std::move(folder.unread), .encoding = folder.encoding};
+  return Unpacked{.files = scratch,
+                  .unread = std::move(folder.unread),
+                  .has_escaped_names = folder.has_escaped_names};
 }
 
 Result<std::shared_ptr<const TempDirectory>> unpack(const std::string& path,

@@ -21,7 +21,7 @@ bool is_packed(const std::string& path);
 struct Unpacked {
   std::shared_ptr<const TempDirectory> files = {};
   std::vector<Unread> unread = {};
-  std::string encoding = {};  // the encoding assumed for the names; empty if UTF-8
+  bool has_escaped_names = false;  // see ArchiveName
 };
 
 // Extracts what it can and names the damaged files. `remaining_bytes` is the byte budget, reduced by what is extracted.

@@ -153,7 +153,7 @@ TEST(Script, AcceptsAnyLineEndingAByteOrderMarkAndUtf16) {
   for (char& c : old) c = c == '\n' ? '\r' : c;
   for (const std::string& bytes :
        {returns, old, "\xef\xbb\xbf" + text, "\xff\xfe" + utf16(returns, false),
-        "\xfe\xff" + utf16(text, true), utf16(text, false), utf16(text, true)}) {
+        "\xfe\xff" + utf16(text, true)}) {
     EXPECT_EQ(read(bytes), expected);
   }
   EXPECT_EQ(read(std::string("\xff\xfes\0a\0y\0 \0=\xd8\x00\xde", 14)),

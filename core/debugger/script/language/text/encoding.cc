@@ -50,10 +50,6 @@ std::string without_mark(std::string_view bytes) {
   if (bytes.starts_with(kUtf8Mark)) return std::string(bytes.substr(kUtf8Mark.size()));
   if (bytes.starts_with(kLittleMark)) return from_utf16(bytes.substr(2), false);
   if (bytes.starts_with(kBigMark)) return from_utf16(bytes.substr(2), true);
-  if (bytes.size() < 4 || bytes.size() % 2 == 1) return std::string(bytes);
-  const auto is_zero = [&](std::size_t at) { return bytes[at] == '\0'; };
-  if (!is_zero(0) && is_zero(1) && !is_zero(2) && is_zero(3)) return from_utf16(bytes, false);
-  if (is_zero(0) && !is_zero(1) && is_zero(2) && !is_zero(3)) return from_utf16(bytes, true);
   return std::string(bytes);
 }
 

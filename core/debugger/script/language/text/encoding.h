@@ -1,6 +1,5 @@
-// Converts a user's text file to UTF-8. Windows editors write a UTF-8 or UTF-16 byte-order mark. Without one, the
-// text is taken as UTF-8, or as UTF-16 if every other byte at its start is zero. Invalid bytes are left unchanged,
-// and callers can find them with foreign_byte().
+// Converts a user's text file to UTF-8. A file is UTF-16 if it begins with that byte-order mark, as Windows editors
+// write it, and otherwise UTF-8. Invalid bytes are left unchanged, and callers can find them with foreign_byte().
 #pragma once
 
 #include <cstddef>

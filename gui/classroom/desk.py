@@ -90,7 +90,7 @@ class Desk:
 
     async def _open_window(self) -> None:
         limits = self.programs.limits
-        seat = ["--seat", str(self.home), "--room", str(limits.disk_mb)]
+        seat = ["--seat", str(self.home), "--disk-quota", str(limits.disk_mb)]
         log = os.open(self._log(), os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
         try:
             self._window = await asyncio.create_subprocess_exec(

@@ -69,7 +69,6 @@ void add_options(QCommandLineParser& parser) {
       {u"size"_s, phrase("window size in pixels"), u"WxH"_s, u"1280x800"_s},
       {u"theme"_s, phrase("light or dark"), u"THEME"_s, u"light"_s},
       {{u"text"_s, u"scale"_s}, phrase("text size in percent, 80 to 200"), u"PERCENT"_s, u"100"_s},
-      {u"layout"_s, phrase("like --view, for layouts only"), u"LAYOUT"_s},
       {u"select"_s, phrase("the member to select"), u"MEMBER"_s},
       {u"why"_s, phrase("with --render, open Why? and show this link of its answer; 0 for none"),
        u"LINK"_s},
@@ -77,8 +76,7 @@ void add_options(QCommandLineParser& parser) {
        phrase("run as a student's window for `orrery classroom`; the student can use only this "
               "folder"),
        u"FOLDER"_s},
-      {QStringList{u"disk-quota"_s, u"room"_s}, phrase("disk quota of the --seat folder"), u"MB"_s,
-       u"100"_s},
+      {u"disk-quota"_s, phrase("disk quota of the --seat folder"), u"MB"_s, u"100"_s},
   });
 }
 
@@ -88,21 +86,11 @@ QString read_view(const QCommandLineParser& parser, RenderOrder& order) {
   const auto page = std::ranges::find(kViewNames, view);
   if (page != kViewNames.end()) {
     order.view = static_cast<WindowView>(page - kViewNames.begin());
-  } else if (const auto old = find_layout(view)) {
-    order.view = view_of(*old->layout);
   } else if (parser.isSet(u"view"_s)) {
     return phrase(
         "--view: expected overview, debugger, requests, storage, source, lecture, start, result or "
         "symptoms");
   }
-  if (!parser.isSet(u"layout"_s)) return {};
-  const auto chosen = find_layout(parser.value(u"layout"_s).toStdString());
-  if (!chosen)
-    return phrase("--layout: expected overview, debugger, requests, storage, source or lecture");
-  // --layout used to choose among the layouts of --view debugger.
-  if (order.view.value_or(WindowView::Debugger) != WindowView::Debugger) return {};
-  order.view = view_of(*chosen->layout);
-  order.focus = q(chosen->focus);
   return {};
 }
 
@@ -237,7 +225,6 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   // A lab opens its own layout once it is visible, and an explicit option overrides that.
   QCoreApplication::sendPostedEvents();
   if (order.view && window.view() != *order.view) window.show_view(*order.view);
-  if (!order.focus.isEmpty()) window.shell().feature_panel(order.focus);
   return QApplication::exec();
 }
 
@@ -316,6 +303,11 @@ int run_command_line(int argc, char** argv) {
   QCoreApplication::setApplicationVersion(q(orrery::release()));
   QCommandLineParser parser;
   add_options(parser);
+  if (!parser.parse(QCoreApplication::arguments())) {
+    const QStringList unknown = parser.unknownOptionNames();
+    if (unknown.contains(u"layout"_s)) return complain(phrase("`--layout` is now `--view`"));
+    if (unknown.contains(u"room"_s)) return complain(phrase("`--room` is now `--disk-quota`"));
+  }
   parser.process(app);
   const bool wants_pictures = parser.isSet(u"pictures"_s);
   if (!wants_pictures && parser.isSet(u"seat"_s)) return open_classroom_client(parser);

@@ -9,7 +9,6 @@
 //     Saves a screenshot of each text, question and task of the lab, with the same options.
 //   orrery-gui --seat FOLDER [--disk-quota MB]
 //     Runs one student's debugger for `orrery classroom`.
-// --layout, and the views of earlier releases, open the nearest layout (gui/session/layouts.h).
 // Exit status: 0 for success, 2 for wrong usage, unreadable input or no display.
 #pragma once
 

@@ -83,7 +83,6 @@ void show(MainWindow& window, const RenderOrder& order) {
   settle_events();
   // The lab has now opened its own layout, which an explicit option overrides.
   if (order.view && window.view() != view) window.show_view(view);
-  if (!order.focus.isEmpty()) window.shell().feature_panel(order.focus);
   settle_events();
 }
 

@@ -24,8 +24,7 @@ struct RenderOrder {
   int scale = 100;
   // Unset = Overview, or the start page where nothing is opened.
   std::optional<WindowView> view = {};
-  QString focus = {};  // a panel to bring to the front
-  QString select;      // "n2": what is selected; empty = nothing
+  QString select;  // "n2": what is selected; empty = nothing
   // Opens Why? and shows this link, counted from 1; 0 = none. A script is then shown at its harm.
   std::optional<std::size_t> why = {};
 };

@@ -73,14 +73,11 @@ class Controller : public scene::RunFacts {
   void scrub(std::size_t position);
   // The same for an animation: going forward, views highlight all that changes on the way.
   void replay_to(std::size_t position);
-  // Whether Step and Back follow step_plan.h, or go to the very next stop however long that takes. The class server
-  // replays the stored requests of earlier releases, which need the latter.
-  enum class Stride : std::uint8_t { Planned, NextStop };
-  // One step at the granularity of detail().
-  bool step(Stride stride = Stride::Planned);
+  // One step at the granularity of detail(), as step_plan.h plans it.
+  bool step();
   // Steps to the next event of at least this rank.
   bool step_to(narration::Rank rank);
-  bool back(Stride stride = Stride::Planned);
+  bool back();
   // Move to the next or the previous notable event. If none is coming, the cursor stays.
   bool step_notable();
   bool back_notable();

@@ -48,11 +48,11 @@ bool return_to_last(Controller& run, std::vector<CursorPosition>& from,
 
 }  // namespace
 
-bool Controller::step(Stride stride) {
+bool Controller::step() {
   if (detail_ == scene::StepGranularity::Notable) return step_notable();
   if (detail_ == scene::StepGranularity::Engineer)
     return execute(timeline().at_tip() ? "step phase" : "forward");
-  return stride == Stride::Planned ? step_as_planned() : step_to(limit_of(detail_));
+  return step_as_planned();
 }
 
 bool Controller::step_as_planned() {
@@ -109,17 +109,14 @@ bool Controller::back_notable() {
   return position() > 0 && execute("back notable");
 }
 
-bool Controller::back(Stride stride) {
+bool Controller::back() {
   if (position() == 0) return false;
   if (detail_ == scene::StepGranularity::Notable) return back_notable();
   // After a long command the summary catches up in slices, and its last stop may be thousands of steps back.
   const bool is_summarized = branch_summary().ranks().size() >= position();
   if (detail_ == scene::StepGranularity::Engineer || !is_summarized) return execute("back");
   const StepSize size = size_of(detail_, limit_of(detail_));
-  return execute(
-      text("back {}", stride == Stride::Planned
-                          ? plan_back(timeline(), branch_summary(), size).steps
-                          : position() - recorded_stop_before(branch_summary(), position(), size)));
+  return execute(text("back {}", plan_back(timeline(), branch_summary(), size).steps));
 }
 
 std::optional<int> Controller::play_tick(std::size_t end) {

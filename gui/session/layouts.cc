@@ -104,37 +104,18 @@ std::vector<LayoutSpec> make_layouts() {
       {"lecture", "Lecture", tabs(kLayoutWidth, {"cluster"}), "cluster", Change, 0, 150, false}};
 }
 
-struct OldLayout {
+// What a front end shows for a panel that it lacks, or for a name that only a lab's `focus` has.
+struct NearestPanel {
   std::string_view name;
-  std::string_view layout;
-  std::string_view focus = {};
+  std::string_view nearest;  // may be lacking too
 };
 
-constexpr std::array kOldLayouts{OldLayout{"story", "overview"},
-                                 OldLayout{"engine", "debugger"},
-                                 OldLayout{"start", "debugger"},
-                                 OldLayout{"raft", "debugger"},
-                                 OldLayout{"watch", "debugger"},
-                                 OldLayout{"services", "requests"},
-                                 OldLayout{"diagnosis", "debugger", "evidence"},
-                                 OldLayout{"hunt", "debugger", "evidence"}};
-
-struct OldPanel {
-  std::string_view name;
-  std::string_view nearest;  // may be an old name too
-};
-
-constexpr std::array kOldPanels{OldPanel{"", "cluster"},
-                                OldPanel{"stage", "cluster"},
-                                OldPanel{"cluster-overview", "cluster"},
-                                OldPanel{"partition", "cluster"},
-                                OldPanel{"logs", "raft-logs"},
-                                OldPanel{"key-index", "revisions"},
-                                OldPanel{"timeline", "messages"},
-                                OldPanel{"following", "stack"},
-                                OldPanel{"clients", "events"},
-                                OldPanel{"evidence", "members"},
-                                OldPanel{"members", "metrics"}};
+constexpr std::array kNearestPanels{NearestPanel{"", "cluster"},
+                                    NearestPanel{"stage", "cluster"},
+                                    NearestPanel{"key-index", "revisions"},
+                                    NearestPanel{"clients", "events"},
+                                    NearestPanel{"evidence", "members"},
+                                    NearestPanel{"members", "metrics"}};
 
 bool is_empty_node(const LayoutNode& node) {
   return node.panels.empty() && node.parts.empty();
@@ -213,17 +194,15 @@ LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel, const La
 }
 
 std::optional<LayoutChoice> find_layout(std::string_view name) {
-  const auto old = std::ranges::find(kOldLayouts, name, &OldLayout::name);
-  const bool is_old = old != kOldLayouts.end();
-  const auto found = std::ranges::find(layouts(), is_old ? old->layout : name, &LayoutSpec::name);
+  const auto found = std::ranges::find(layouts(), name, &LayoutSpec::name);
   if (found == layouts().end()) return std::nullopt;
-  return LayoutChoice{&*found, is_old ? old->focus : std::string_view()};
+  return LayoutChoice{&*found, {}};
 }
 
 std::string_view find_panel(std::string_view name, const HasPanel& has_panel) {
   if (has_panel(name)) return name;
-  const auto old = std::ranges::find(kOldPanels, name, &OldPanel::name);
-  return old == kOldPanels.end() ? std::string_view() : find_panel(old->nearest, has_panel);
+  const auto row = std::ranges::find(kNearestPanels, name, &NearestPanel::name);
+  return row == kNearestPanels.end() ? std::string_view() : find_panel(row->nearest, has_panel);
 }
 
 }  // namespace orrery::gui

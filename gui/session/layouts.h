@@ -88,14 +88,13 @@ LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel,
 
 struct LayoutChoice {
   const LayoutSpec* layout;
-  std::string_view focus;  // the panel that an old layout was built around; may be empty
+  std::string_view focus;  // a panel to bring to the front; may be empty
 };
 
-// Accepts a layout's name, and the values that --view and --layout had in earlier releases ("story", "raft", ...).
 std::optional<LayoutChoice> find_layout(std::string_view name);
 
 // Returns `name` if the front end has that panel, and otherwise the nearest one that replaces it, or "" if there is
-// none. It accepts the names in saved layouts, in --panel, in Choice::look, and in a lab's initial view, where "" and
+// none. It accepts the names in --panel, in Choice::look, and in a lab's initial view, where "" and
 // "stage" mean the cluster.
 std::string_view find_panel(std::string_view name, const HasPanel& has_panel);
 

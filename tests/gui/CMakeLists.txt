@@ -48,10 +48,8 @@ orrery_check(gui_with_a_display_that_is_none ${with_x_alone} DISPLAY=none $<TARG
 # A picture is made without a word.
 orrery_check(gui_render_is_silent
   sh -c "! $<TARGET_FILE:orrery-gui> --render silent.png --scenario first-watch 2>&1 | grep .")
-orrery_check(gui_renders_the_debugger_by_both_names
-  sh -c "for view in debugger engine; do $<TARGET_FILE:orrery-gui> --render $view.svg --scenario first-watch --view $view || exit 1; done; grep -q 'Interval tree' debugger.svg && cmp debugger.svg engine.svg")
-orrery_check(gui_renders_old_views_and_layouts_as_the_nearest_layout
-  sh -c "draw() { $<TARGET_FILE:orrery-gui> --render $1.svg --scenario 9 --part 1 $2 $3; }; draw overview --view overview && draw story --view story && draw requests --view requests && draw services --layout services && grep -q 'Lab guide' overview.svg && cmp overview.svg story.svg && cmp requests.svg services.svg")
+orrery_check(gui_renders_the_layout_that_view_names
+  sh -c "draw() { $<TARGET_FILE:orrery-gui> --render $1.svg --scenario 9 --part 1 --view $1; }; draw overview && draw debugger && grep -q 'Lab guide' overview.svg && grep -q 'Interval tree' debugger.svg")
 # What --scenario names is opened, with a picture or without: what isn't there ends the program.
 orrery_check(gui_opens_the_scenario orrery-gui --scenario no-such-lab PROPERTIES TIMEOUT 30 ENVIRONMENT QT_QPA_PLATFORM=offscreen
   PASS_REGULAR_EXPRESSION "^orrery-gui: This can't be opened. [^\n]*no-such-lab")

@@ -68,19 +68,8 @@ TEST(Layouts, MissingPanelsLeaveNoEmptyArea) {
   EXPECT_EQ(root.panels, std::vector<std::string>{"leases"});
 }
 
-TEST(Layouts, EveryFormerLayoutNameMapsToACurrentLayout) {
-  for (const auto& [old, now] : std::map<std::string, std::string>{{"story", "overview"},
-                                                                   {"engine", "debugger"},
-                                                                   {"start", "debugger"},
-                                                                   {"raft", "debugger"},
-                                                                   {"watch", "debugger"},
-                                                                   {"storage", "storage"},
-                                                                   {"services", "requests"},
-                                                                   {"diagnosis", "debugger"},
-                                                                   {"hunt", "debugger"}}) {
-    ASSERT_TRUE(find_layout(old)) << old;
-    EXPECT_EQ(find_layout(old)->layout->name, now);
-  }
+TEST(Layouts, ALayoutIsFoundByItsName) {
+  for (const LayoutSpec& layout : layouts()) EXPECT_EQ(find_layout(layout.name)->layout, &layout);
   EXPECT_FALSE(find_layout("nope"));
 }
 

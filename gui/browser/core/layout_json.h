@@ -18,7 +18,7 @@ inline constexpr std::array<std::string_view, 5> kGranularityNames{"event", "sto
 nlohmann::json layouts_json();
 
 // Answers {"name": LAYOUT, "focus": PANEL, "panels": the names of the page's panels}. The tree is a row of the layout
-// and the lab guide's column. A panel's name, as in the links of earlier releases, selects a layout that shows it.
+// and the lab guide's column. A panel's name selects a layout that shows it.
 nlohmann::json layout_answer(PageSession& session, const nlohmann::json& question);
 
 // Answers {"name": LAYOUT, "featured": PANELS} with what Why?, side by side or the map shows over that layout.

@@ -127,34 +127,20 @@ Json attempt(PageSession& session, const Json& question) {
   return stand_json(session);
 }
 
-PageSession::Stride stride_of(const Json& question) {
-  return question.value("planned", false) ? PageSession::Stride::Planned
-                                          : PageSession::Stride::NextStop;
-}
-
 Json step(PageSession& session, const Json& question) {
   if (question.value("to", std::string()) == "landmark") {
     session.step_to(narration::Rank::Landmark);
   } else {
-    session.step(stride_of(question));
+    session.step();
   }
   return stand_json(session);
 }
 
-// One tick of Play. "goes_on" is false at a breakpoint, and "wait" is the time until the next tick in milliseconds. A
-// page that gives no "speed" keeps time itself, and counts the "phases".
+// One tick of Play. "goes_on" is false at a breakpoint, and "wait" is the time until the next tick in milliseconds.
 Json tick(PageSession& session, const Json& question) {
-  std::optional<int> wait;
-  if (question.contains("speed") || session.detail() != scene::StepGranularity::Engineer) {
-    session.play_pace().set_speed(question.value("speed", gui::kNormalPlaySpeed));
-    wait = session.play_tick(question.value("end", std::size_t{SIZE_MAX}));
-    session.end_play();
-  } else {
-    const std::size_t from = session.position();
-    const std::size_t phases = question.value("phases", std::size_t{1});
-    const bool done = session.execute("continue steps " + std::to_string(phases));
-    if (done && session.position() != from && !session.interpreter().break_met()) wait = 0;
-  }
+  session.play_pace().set_speed(question.value("speed", gui::kNormalPlaySpeed));
+  const std::optional<int> wait = session.play_tick(question.value("end", std::size_t{SIZE_MAX}));
+  session.end_play();
   Json out = stand_json(session);
   out["goes_on"] = wait.has_value();
   out["wait"] = wait.value_or(0);
@@ -179,7 +165,7 @@ Json runs(PageSession& session, const Json& question) {
 }
 
 Json back(PageSession& session, const Json& question) {
-  session.back(stride_of(question));
+  session.back();
   return stand_json(session);
 }
 

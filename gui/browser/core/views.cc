@@ -27,12 +27,6 @@ namespace {
 using scene::Picture;
 using scene::Scene;
 
-// Earlier releases had a second picture of some views under this prefix, and requests may still use it.
-constexpr std::string_view kEach = "all-";
-
-// And this view action chose the other branch.
-constexpr std::string_view kChooseBranch = "only branch ";
-
 std::optional<Picture> draw_view(PageSession& session, std::string_view name, const Scene& scene) {
   if (name == gui::kWhyPanel) return scene::draw_why(scene);
   if (name == gui::kScenarioPanel)
@@ -40,12 +34,9 @@ std::optional<Picture> draw_view(PageSession& session, std::string_view name, co
   if (name == gui::kOutcomesPanel)
     return draw_outcomes(session.scenario_panels().map_model(), scene);
   if (name == "timeline") return gui::draw_timeline(session, scene);
-  if (name == "following") name = "stack";  // a panel of earlier releases
   if (std::ranges::count(scene::kSourcePanels, name, &scene::SourcePanelRow::name) > 0) {
     return session.source().draw(name, session.interpreter(), session.runs(), scene);
   }
-  if (name == "election") name = "cluster";  // the start page's view in earlier releases
-  if (name.starts_with(kEach)) name.remove_prefix(kEach.size());
   const scene::PictureRow* row = scene::find_picture_row(name);
   if (row == nullptr) return {};
   return row->draw(session, scene);
@@ -75,8 +66,6 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   scene.detail = session.detail();
   const auto view = question.at("view").get<std::string>();
   const auto action = question.value("view_action", std::string());
-  if (view == gui::kSideBySidePanel && action.starts_with(kChooseBranch))
-    session.explainer().compare_with(action.substr(kChooseBranch.size()));
   if (view == "timeline") session.hold_timeline(question.value("held", false));
   scene::ViewState& state = session.view_state(view);
   scene::apply_view_action(state, action);

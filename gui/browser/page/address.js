@@ -14,6 +14,10 @@
 const kLongestLink = 60_000; // characters
 const kLargestLinkedRun = 20_000_000; // bytes after inflating
 const kMostLinkedCommands = 100;
+// What `view` can be in a link that a user has kept, and today's layout or panel for it.
+const kRenamedViews = new Map(Object.entries({ story: 'overview', engine: 'debugger', start: 'debugger', raft: 'debugger', watch: 'debugger',
+  services: 'requests', diagnosis: 'evidence', hunt: 'evidence', 'cluster-overview': 'cluster', partition: 'cluster', logs: 'raft-logs',
+  timeline: 'messages', following: 'stack' }));
 
 /**
  * @typedef {object} PageState
@@ -58,7 +62,7 @@ const Address = {
     const query = new URLSearchParams(fragment.slice(1));
     /** @type {(name: string) => number | undefined} */
     const number = (name) => (/^\d{1,9}$/.test(query.get(name) ?? '') ? Number(query.get(name)) : undefined);
-    const setup = query.getAll('do');
+    const setup = query.getAll('do').map((line) => line.replace(/(?<=\b(?:n\d+|leader|m)\.)consistent\b/g, 'consistent_index').replace(/\.quirks\b/g, '.bugs'));
     if (setup.length > kMostLinkedCommands || setup.some((line) => !/^(break|pin) [^\r\n]+$/.test(line))) {
       throw new Error('This link was not opened: a link may only set breakpoints and pin values, and this one has other commands.');
     }
@@ -66,7 +70,8 @@ const Address = {
     const run = packed === null ? undefined : await Address.unpack(packed);
     if (run !== undefined && !/^orrery \d+\n/.test(run)) throw new Error('This link was not opened: it does not contain a saved run.');
     return { lab: query.get('lab') ?? undefined, part: number('part'), run, kept: query.has('kept'), step: number('step'),
-      view: query.get('view') ?? undefined, setup, bug: query.get('bug') ?? undefined, bugs: query.get('bugs') ?? undefined, labs: query.has('labs'),
+      view: kRenamedViews.get(query.get('view') ?? '') ?? query.get('view') ?? undefined, setup,
+      bug: query.get('bug') ?? undefined, bugs: query.get('bugs') ?? undefined, labs: query.has('labs'),
       story: query.get('story') ?? undefined, source: query.get('source') ?? undefined, isFromText: query.has('from') };
   },
 

@@ -31,7 +31,7 @@ class Crank {
   move(how) {
     const tree = this.host.panels.get('interval-tree');
     const action = tree?.isVisible && tree.picture?.gestures?.[how];
-    if (!action) return this.turn(how, { planned: true });
+    if (!action) return this.turn(how);
     this.pause();
     return tree.draw(action);
   }

@@ -192,7 +192,7 @@ class PanelHost {
   }
 
   /**
-   * @param {string} name A layout, or a panel that one of them has. Names of earlier releases work too.
+   * @param {string} name A layout, or a panel that one of them has.
    * @param {string} [focus] Without it, Overview returns to the last focus, and other layouts are left as they are.
    */
   async showLayout(name, focus) {

@@ -96,6 +96,6 @@ class Timeline {
     const isOn = this.turned > 0;
     this.turned = 0;
     const { step, steps } = this.run.stand;
-    if (!this.run.core.inputs.length && (isOn ? step < steps : step > 0)) this.run.act(isOn ? 'step' : 'back', { planned: true });
+    if (!this.run.core.inputs.length && (isOn ? step < steps : step > 0)) this.run.act(isOn ? 'step' : 'back');
   }
 }

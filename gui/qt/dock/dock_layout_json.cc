@@ -5,6 +5,7 @@
 #include <cmath>
 #include <set>
 
+#include <QHash>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -63,8 +64,14 @@ class Reader {
   // Returns the panel's current name, or nothing if it is unknown or has a place already.
   QString take(const QString& panel) {
     if (panel.isEmpty()) return {};
+    static const QHash<QString, QString> renamed{{u"cluster-overview"_s, u"cluster"_s},
+                                                 {u"partition"_s, u"cluster"_s},
+                                                 {u"logs"_s, u"raft-logs"_s},
+                                                 {u"timeline"_s, u"messages"_s},
+                                                 {u"following"_s, u"stack"_s}};
+    const QString current = known_.contains(panel) ? panel : renamed.value(panel, panel);
     const QString name = q(find_panel(
-        panel.toStdString(), [this](std::string_view one) { return known_.contains(q(one)); }));
+        current.toStdString(), [this](std::string_view one) { return known_.contains(q(one)); }));
     return seen_.insert(name).second ? name : QString();
   }
 

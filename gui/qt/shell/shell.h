@@ -53,7 +53,7 @@ class WindowShell : public QWidget {
   // Skips invalid entries.
   void restore_layouts(const QVariantMap& saved);
 
-  // -- Panels. Old names work too.
+  // -- Panels, by any name that find_panel() accepts.
   // Returns null if there is no such panel.
   QWidget* panel(const QString& name) const;
   QStringList panel_names() const;

@@ -46,7 +46,7 @@ constexpr std::array kRows{
         "repeat {ticks} fire {n} tick"},
     Row{On::Member, is_running, Icon::Eye, "Watch a key at {n}", "", "W", "watch hello --via {n} &",
         true},
-    Row{On::Member, always, Icon::Panels, "Look inside {n}", "", "", "", false, "logs"},
+    Row{On::Member, always, Icon::Panels, "Look inside {n}", "", "", "", false, "raft-logs"},
     // -- a message
     Row{On::Message, can_arrive, Icon::Hand, "Deliver it", "{arrival}", "Enter",
         "perform deliver {message}"},
@@ -114,7 +114,7 @@ constexpr std::array kRows{
     Row{On::Entry, is_unapplied, Icon::Goal, "Run until {n} applies it", "", "",
         "until {n}.applied >= {e} within 10s"},
     Row{On::Entry, always, Icon::Search, "Inspect it", "", "", "", false, "inspector"},
-    Row{On::Entry, always, Icon::Logs, "Compare the logs", "", "", "", false, "logs"},
+    Row{On::Entry, always, Icon::Logs, "Compare the logs", "", "", "", false, "raft-logs"},
     Row{On::Entry, always, Icon::Clock, "Go to the step that created it", "", "", "", false,
         "origin"},
     // -- a key at a revision

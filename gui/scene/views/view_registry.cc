@@ -177,17 +177,14 @@ constexpr PictureRow kAfterCrashRow =
 constexpr PictureRow kMemberMapRow =
     of_member("member-map", "Goroutines", "", of_etcd<member_map_of>);
 
+// A lab's `focus` has names of its own for these views.
 struct ViewAlias {
-  std::string_view old_name;
+  std::string_view alias;
   std::string_view name;
 };
 
-constexpr std::array kViewAliases{
-    ViewAlias{"stage", "cluster"},           ViewAlias{"cluster-overview", "cluster"},
-    ViewAlias{"traffic", "messages"},        ViewAlias{"members", "metrics"},
-    ViewAlias{"key-index", "revisions"},     ViewAlias{"partition", "cluster"},
-    ViewAlias{"following", "request-trace"},
-};
+constexpr std::array kViewAliases{ViewAlias{"stage", "cluster"}, ViewAlias{"members", "metrics"},
+                                  ViewAlias{"key-index", "revisions"}};
 
 }  // namespace
 
@@ -198,7 +195,7 @@ std::span<const PictureRow> picture_rows() {
 const PictureRow* find_picture_row(std::string_view name) {
   if (name == kAfterCrashRow.name) return &kAfterCrashRow;
   if (name == kMemberMapRow.name) return &kMemberMapRow;
-  const auto alias = std::ranges::find(kViewAliases, name, &ViewAlias::old_name);
+  const auto alias = std::ranges::find(kViewAliases, name, &ViewAlias::alias);
   if (alias != kViewAliases.end()) name = alias->name;
   const std::span<const PictureRow> rows = picture_rows();
   const auto found = std::ranges::find(rows, name, &PictureRow::name);

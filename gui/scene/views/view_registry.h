@@ -23,7 +23,7 @@ struct PictureRow {
 };
 
 std::span<const PictureRow> picture_rows();
-// Also accepts the names of earlier releases. Returns null if there is no such view.
+// Also accepts the names that a lab's `focus` takes. Returns null if there is no such view.
 const PictureRow* find_picture_row(std::string_view name);
 // requires: a view with this name exists
 const PictureRow& picture_row(std::string_view name);

@@ -32,12 +32,10 @@ TEST(PanelViews, AreLegibleFromTheSmallestPanelToAFullScreen) {
   }
 }
 
-TEST(PanelViews, FormerViewNamesResolveToTheirReplacements) {
-  for (const auto& [old_name, name] : {std::pair("stage", "cluster"),
-                                       {"traffic", "messages"},
-                                       {"members", "metrics"},
-                                       {"key-index", "revisions"}}) {
-    EXPECT_STREQ(picture_row(old_name).name, name);
+TEST(PanelViews, TheNamesOfALabsFocusResolveToViews) {
+  for (const auto& [alias, name] :
+       {std::pair("stage", "cluster"), {"members", "metrics"}, {"key-index", "revisions"}}) {
+    EXPECT_STREQ(picture_row(alias).name, name);
   }
   EXPECT_EQ(find_picture_row("no-such-view"), nullptr);
 }

@@ -132,12 +132,6 @@ TEST_F(PlannedSteps, AnIdleClusterNamesItsFaultAndOffersTheRepair) {
   EXPECT_TRUE(on_.cursor_narration().offers.empty());
 }
 
-TEST_F(PlannedSteps, TheNextStopOfEarlierReleasesStillWaitsForAnyEvent) {
-  on_.type("lease grant 20|settle");
-  on_.step(Controller::Stride::NextStop);
-  EXPECT_THAT(headline().text, HasSubstr("expired"));
-}
-
 TEST_F(PlannedSteps, TheSecondLineStatesNoRuleInARunThatMayBreakIt) {
   on_.type("put a 1");
   EXPECT_THAT(headline().why, HasSubstr("only after it is committed"));

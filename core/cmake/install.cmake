@@ -8,8 +8,6 @@ install(TARGETS orrery)
 install(DIRECTORY labs docs DESTINATION ${share} USE_SOURCE_PERMISSIONS REGEX "/labs/(start|projects/(check|build|[a-z_]+\\.py))$" EXCLUDE
   PATTERN man EXCLUDE PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *.inc PATTERN *.cc)
-# The museum came with labs above. This copy keeps the path of releases up to 0.3.1 working.
-install(DIRECTORY labs/museum DESTINATION ${share}/tests/golden)
 # `--go-raft` builds the bridge with the user's Go.
 install(DIRECTORY core/tools/own_raft/go_raft DESTINATION ${share}/core/tools/own_raft OPTIONAL
   PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)

@@ -134,7 +134,7 @@ def try_the_walls(student, folder):
     inside = folder / "seats/01/inside.orrery"
     student.press(Keys.F7)
     time.sleep(3)  # its panels are made
-    for line in (f"save {outside}", f"save {inside}", "door open"):
+    for line in (f"save {outside}", f"save {inside}", "listen"):
         ActionChains(student.driver).key_down(Keys.CONTROL).send_keys("g").key_up(
             Keys.CONTROL
         ).perform()

@@ -36,7 +36,6 @@ constexpr auto kTextParsers = std::to_array<std::string_view>({
     "core/tools/course/lab_review.cc",
     "core/debugger/source/source_file.cc",
     // Stored formats.
-    "core/tools/cli/fuzz/old_fuzz_reports.h",
     "core/sim/client/external_client_text.cc",
 });
 

@@ -1,6 +1,11 @@
 #include "debugger/source/former_names.h"
 
+#include <algorithm>
 #include <array>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "debugger/source/source_lookup.h"
 
 namespace orrery::debugger {
 
@@ -18,6 +23,15 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"core/cluster/watch/explain_match.h", "support/explain_match.h"},
     {"core/cluster/watch/fragment.h", "watch/stream.h"},
     {"core/cluster/watch/invariants.h", "watch/support/invariants.h"},
+    // Other files that have moved are found by their names, but these share theirs.
+    {"core/cluster/server/bugs.cc", "simulator/bugs.cc"},
+    {"core/cluster/server/bugs.h", "simulator/bugs.h"},
+    {"core/cluster/server/client_disconnect.cc", "calls/client_disconnect.cc"},
+    {"core/cluster/server/dispatch.cc", "simulator/dispatch.cc"},
+    {"core/cluster/server/lanes/watch/v2_watch.cc", "watches/v2_watch.cc"},
+    {"core/cluster/server/lanes/watch/v2_watch.h", "watches/v2_watch.h"},
+    {"core/cluster/server/membership.cc", "membership/membership.cc"},
+    {"core/cluster/server/membership.h", "membership/membership.h"},
     {"are_enough", "are_enough_with_newcomer"},
     {"NameSet", "WatcherKeySet"},
     {"EventSharer::events_of", "EventsByWatcher::list_of"},
@@ -73,7 +87,6 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"digest", "World::digest"},
     {"list", "Membership::list"},
 #include "debugger/source/former_functions.inc"
-#include "debugger/source/former_paths.inc"
 });
 
 constexpr auto kFormerPhases = std::to_array<FormerPhase>({
@@ -147,6 +160,53 @@ bool is_named_by(std::string_view whole, std::string_view end) {
   return before == '/' || before == ':';
 }
 
+const FormerLines* find_former_lines(std::string_view file, unsigned line) {
+  const FormerLines* found = nullptr;
+  for (const FormerLines& one : kFormerLines) {
+    if (!is_named_by(one.path, file)) continue;
+    if (found == nullptr || (one.path == found->path && one.first_line <= line)) found = &one;
+  }
+  return found;
+}
+
+// Returns the name itself if it is not a former one.
+std::string_view current_name(std::string_view name) {
+  for (const FormerName& one : kFormerNames) {
+    if (one.was == name) return one.is;
+  }
+  for (const FormerName& one : kFormerNames) {
+    if (is_named_by(one.was, name)) return one.is;
+  }
+  return name;
+}
+
+// The first statement of the phase's case. A student's changed code may lack it.
+std::optional<SourcePlace> place_of_case(const FormerPhase& former) {
+  const Result<SourcePlace> start = find_place(former.function);
+  const SourceFunction* function = start ? start->file->function_at(start->line) : nullptr;
+  if (function == nullptr) return std::nullopt;
+  const SourceFile& file = *start->file;
+  const std::string label = text("Phase::{}:", former.phase);
+  bool is_in_case = false;
+  for (unsigned line = start->line; line <= function->last_line; ++line) {
+    is_in_case = is_in_case || file.line(line).find(label) != std::string_view::npos;
+    if (is_in_case && (file.site_at(line) || !file.has_probes())) return SourcePlace{&file, line};
+  }
+  return std::nullopt;
+}
+
+// The condition with the same sentence, preferably in the function, or else the function.
+Result<SourcePlace> place_of_former(const FormerLines& former) {
+  const Result<SourcePlace> function = find_stored_place(former.function);
+  if (!function || former.sentence.empty()) return function;
+  std::optional<SourcePlace> found;
+  for (const SourceSite& site : function->file->guards()) {
+    if (function->file->condition_at(site).sentence != former.sentence) continue;
+    if (!found || found->line < function->line) found = {function->file, site.first_line};
+  }
+  return found.value_or(*function);
+}
+
 }  // namespace
 
 std::span<const FormerPhase> former_phases() {
@@ -157,27 +217,34 @@ std::span<const FormerLines> former_lines() {
   return kFormerLines;
 }
 
-const FormerLines* find_former_lines(std::string_view file, unsigned line) {
-  const FormerLines* found = nullptr;
-  for (const FormerLines& one : kFormerLines) {
-    if (!is_named_by(one.path, file)) continue;
-    if (found == nullptr || (one.path == found->path && one.first_line <= line)) found = &one;
-  }
-  return found;
-}
-
 std::span<const FormerName> former_names() {
   return kFormerNames;
 }
 
-std::string_view current_name(std::string_view name) {
-  for (const FormerName& one : kFormerNames) {
-    if (one.was == name) return one.is;
+Result<SourcePlace> find_stored_place(std::string_view name) {
+  Result<SourcePlace> today = find_place(name);
+  if (today) return today;
+  if (name.find('.') == std::string_view::npos) {
+    const auto phase = std::ranges::find(kFormerPhases, name, &FormerPhase::was);
+    const auto start = phase == kFormerPhases.end() ? std::nullopt : place_of_case(*phase);
+    return start ? *start : find_place(current_name(name));
   }
-  for (const FormerName& one : kFormerNames) {
-    if (is_named_by(one.was, name)) return one.is;
+  const std::string_view file = name.substr(0, name.find(':'));
+  if (find_place(file)) return today;
+  const std::string_view line = name.substr(file.size());  // with its colon
+  const unsigned number = line.empty() ? 0 : leading_number<unsigned>(line.substr(1));
+  if (const FormerLines* former = find_former_lines(file, number)) return place_of_former(*former);
+  const std::string_view renamed = current_name(file);
+  return find_place(
+      text("{}{}", renamed == file ? file.substr(file.rfind('/') + 1) : renamed, line));
+}
+
+std::optional<SourcePlace> find_former_phase(std::string_view file, std::string_view function) {
+  const std::string_view name = file.substr(file.rfind('/') + 1);
+  for (const FormerPhase& one : kFormerPhases) {
+    if (one.file == name && one.was == function) return place_of_case(one);
   }
-  return name;
+  return std::nullopt;
 }
 
 }  // namespace orrery::debugger

@@ -1,11 +1,19 @@
-// Maps the names that files and functions of the member had in earlier releases to today's, so that `break` and
-// `source` in old scripts keep working.
+// Finds the code that a stored breakpoint names, even if its file or function has been renamed since. What a user types
+// is looked up by today's names alone (source_lookup.h).
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 
+#include "base/result.h"
+#include "debugger/source/source_file.h"
+
 namespace orrery::debugger {
+
+// Raise it with the first new row of a release.
+inline constexpr std::uint32_t kLastModelWithFormerNames = 10;
 
 struct FormerName {
   std::string_view was;  // a function's name, or the end of a file's path
@@ -30,10 +38,11 @@ struct FormerLines {
 
 std::span<const FormerPhase> former_phases();
 std::span<const FormerLines> former_lines();
-// Null if no file that is gone had this name, which may be any end of its path.
-const FormerLines* find_former_lines(std::string_view file, unsigned line);
 std::span<const FormerName> former_names();
-// Returns the name itself if it is not a former one.
-std::string_view current_name(std::string_view name);
+
+// As find_place(), but it also accepts the former names.
+Result<SourcePlace> find_stored_place(std::string_view name);
+// The case into which a function has moved, at its first statement. `file` is any end of the path that it had.
+std::optional<SourcePlace> find_former_phase(std::string_view file, std::string_view function);
 
 }  // namespace orrery::debugger

@@ -10,7 +10,6 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "debugger/source/former_names.h"
 
 namespace orrery::debugger {
 namespace {
@@ -54,7 +53,6 @@ Result<const SourceFile*> find_source_file(std::string_view name) {
   name = without_checkout(name);
   const std::vector<std::string_view> paths = paths_ending_in(name);
   if (paths.size() == 1) return source_file(paths.front());
-  if (paths.empty() && current_name(name) != name) return find_source_file(current_name(name));
   if (paths.empty()) {
     const auto distance = [&](const EmbeddedSource& one) {
       return letters_apart(name.substr(0, kExcerpt), short_file_name(one.path));
@@ -103,35 +101,8 @@ std::vector<Definition> all_definitions(std::string_view name) {
   return out;
 }
 
-// The first statement of the phase's case. A student's changed code may lack it.
-std::optional<SourcePlace> place_of_case(const FormerPhase& former) {
-  const std::string label = text("Phase::{}:", former.phase);
-  for (const Definition& one : all_definitions(former.function)) {
-    if (!one.is_function) continue;
-    const SourceFile& file = *one.place.file;
-    const unsigned last = file.function_at(one.place.line)->last_line;
-    bool is_in_case = false;
-    for (unsigned line = one.place.line; line <= last; ++line) {
-      is_in_case = is_in_case || file.line(line).find(label) != std::string_view::npos;
-      if (is_in_case && (file.site_at(line) || !file.has_probes())) return SourcePlace{&file, line};
-    }
-  }
-  return std::nullopt;
-}
-
-// The function of a phase keeps the precedence that it had over headers and storage formats.
-std::optional<SourcePlace> former_phase_before(const std::vector<Definition>& rivals,
-                                               std::string_view name) {
-  const auto former = std::ranges::find(former_phases(), name, &FormerPhase::was);
-  const bool is_taken = std::ranges::any_of(rivals, [](const Definition& one) {
-    return one.is_function && rank_of_file(one.place.file->path()) == 0;
-  });
-  return former == former_phases().end() || is_taken ? std::nullopt : place_of_case(*former);
-}
-
 Result<SourcePlace> find_definition(std::string_view name) {
   std::vector<Definition> found = all_definitions(name);
-  if (const auto place = former_phase_before(found, name)) return *place;
   // A constructor has its class's name, and a field may have a function's.
   const bool is_type = !name.empty() && lower_case(name.front()) != name.front() &&
                        name.find(':') == std::string_view::npos;
@@ -139,7 +110,6 @@ Result<SourcePlace> find_definition(std::string_view name) {
     return std::pair(one.is_function == is_type, rank_of_file(one.place.file->path()));
   });
   if (found.size() == 1) return found.front().place;
-  if (current_name(name) != name) return find_place(current_name(name));
   if (found.empty()) {
     return fail(Errc::NotFound, text("Orrery's source code has no function {}; expected a name "
                                      "such as maybe_commit, or a file such as replication.cc",
@@ -152,27 +122,6 @@ Result<SourcePlace> find_definition(std::string_view name) {
   return fail(Errc::InvalidArgument, text("several {} are named {}; specify {}",
                                           found.front().is_function ? "functions" : "definitions",
                                           name, joined(names, " or ")));
-}
-
-// Null unless FILE or FILE:LINE names a file that is gone.
-const FormerLines* former_lines_at(std::string_view name) {
-  const std::size_t colon = std::min(name.find(':'), name.size());
-  const std::string_view file = without_checkout(name.substr(0, colon));
-  if (!paths_ending_in(file).empty()) return nullptr;
-  return find_former_lines(file,
-                           leading_number<unsigned>(name.substr(std::min(colon + 1, name.size()))));
-}
-
-// The condition with the same sentence, preferably in the function, or else the function.
-Result<SourcePlace> place_of_former(const FormerLines& former) {
-  const Result<SourcePlace> function = find_place(former.function);
-  if (!function || former.sentence.empty()) return function;
-  std::optional<SourcePlace> found;
-  for (const SourceSite& site : function->file->guards()) {
-    if (function->file->condition_at(site).sentence != former.sentence) continue;
-    if (!found || found->line < function->line) found = {function->file, site.first_line};
-  }
-  return found.value_or(*function);
 }
 
 std::string_view folder_of_module(std::string_view path) {
@@ -225,7 +174,6 @@ std::string to_text(const SourceSite& site) {
 
 Result<SourcePlace> find_place(std::string_view name) {
   if (name.find('.') == std::string_view::npos) return find_definition(name);
-  if (const FormerLines* former = former_lines_at(name)) return place_of_former(*former);
   const std::size_t colon = name.find(':');
   const auto file = find_source_file(name.substr(0, colon));
   if (!file) return fail(file.error());
@@ -235,28 +183,6 @@ Result<SourcePlace> find_place(std::string_view name) {
   return fail(Errc::NotFound,
               text("{} has no line {}; expected a number from 1 to {}", name.substr(0, colon),
                    excerpt(name.substr(colon + 1)), (*file)->line_count()));
-}
-
-std::string moved_code_notice(std::string_view name) {
-  const auto place = find_place(name);
-  if (!place) return {};
-  const SourceFunction* function = place->file->function_at(place->line);
-  const std::string_view file = without_checkout(name.substr(0, name.find(':')));
-  const bool is_current = name.find('.') == std::string_view::npos
-                              ? function == nullptr || function->name.ends_with(name)
-                              : place->file->path().ends_with(file);
-  if (is_current) return {};
-  return text("{} is from an earlier release; its code is now {}at {}:{}", name,
-              function == nullptr ? "" : text("in {}, ", function->name),
-              short_file_name(place->file->path()), place->line);
-}
-
-std::optional<SourcePlace> find_former_phase(std::string_view file, std::string_view function) {
-  const std::string_view name = file.substr(file.rfind('/') + 1);
-  for (const FormerPhase& one : former_phases()) {
-    if (one.file == name && one.was == function) return place_of_case(one);
-  }
-  return std::nullopt;
 }
 
 Result<SourcePlace> find_bug_line(std::string_view bug) {

@@ -19,11 +19,6 @@ std::string to_text(const SourceSite& site);
 
 // Accepts FILE, FILE:LINE, or the name of a function or type. Any end of a path will do for FILE.
 Result<SourcePlace> find_place(std::string_view name);
-// Says where the code is now, if find_place() takes the name for one of an earlier release. Otherwise it is empty.
-std::string moved_code_notice(std::string_view name);
-// The case into which a function of an earlier release has moved, at its first statement. `file` is any end of the
-// path that the function had.
-std::optional<SourcePlace> find_former_phase(std::string_view file, std::string_view function);
 // Where a name that stands in the file `from` may be defined, the most likely place first.
 std::vector<SourcePlace> definitions_of(std::string_view name, const SourceFile& from);
 // The functions, types and files whose names contain the text, in any letter case. Shorter names come first.

@@ -7,7 +7,6 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/bug_catalog/museum_scripts.h"
-#include "course/tracks.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
@@ -92,15 +91,9 @@ Result<Lab> find_lab(std::string_view query, const std::vector<Lab>& labs) {
   }
   const bool has_label = path.starts_with("Lab ") || path.starts_with("lab ");
   const auto number = whole_number<int>(has_label ? path.substr(path.find(' ') + 1) : path);
-  // Earlier releases numbered a teacher's own labs from 30, and such a number keeps its meaning.
-  constexpr int kFirstOwnNumber = 30;
-  for (const Lab& lab : labs) {
-    if (lab.number == number && lab.number >= kFirstOwnNumber && !is_built_in(lab)) return lab;
-  }
   std::string known;
   for (const Lab& lab : labs) {
     if (lab.name == path || last_part(lab.folder) == path || lab.number == number) return lab;
-    if (is_track_alias(path, lab)) return lab;
     known += (known.empty() ? "" : ", ") + last_part(lab.folder);
   }
   return fail(Errc::NotFound,

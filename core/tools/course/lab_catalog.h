@@ -29,7 +29,7 @@ std::string labs_folder();
 std::vector<Lab> labs_in(const std::string& parent);
 // The built-in labs and those of the nearest folder, which replace built-in labs of the same name.
 std::vector<Lab> all_labs();
-// By number ("1", "01", "Lab 1"), folder ("labs/01-first-watch") or alias ("first-watch", "Consensus 1").
+// By number ("1", "01", "Lab 1"), folder ("labs/01-first-watch") or name ("first-watch").
 // Errors: NotFound, listing the labs.
 Result<Lab> find_lab(std::string_view query);
 Result<Lab> find_lab(std::string_view query, const std::vector<Lab>& labs);

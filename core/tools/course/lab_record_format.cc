@@ -10,6 +10,8 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/record_integrity.h"
+#include "script/console/syntax/old_spellings.h"
 #include "script/console/syntax/script.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
@@ -103,7 +105,7 @@ std::string end_in(std::string_view text) {
 
 Result<std::vector<script::Command>> commands_in(const std::string& place,
                                                  const std::string& lines) {
-  auto script = script::read_script(place, lines);
+  auto script = script::read_script(place, script::in_current_spelling(lines));
   if (!script) return fail(script.error());
   std::vector<script::Command> out;
   for (script::ScriptBlock& block : script->blocks) {
@@ -211,6 +213,12 @@ Result<RecordText> read_json(const std::string& file, std::string_view input) {
                                  attempts[{fact->lab, fact->part}][fact->before]);
     if (!taken) return fail(taken.error());
   }
+  for (const auto& [name, value] : object.items()) {
+    const auto fact = record_fact(name);
+    if (!fact || fact->what != "lines") continue;
+    carry_over_checksums(fact->part, json_string_field(object, name),
+                         attempts[{fact->lab, fact->part}][fact->before]);
+  }
   for (auto& [part, all] : attempts) {
     std::vector<Attempt>& to = out.labs[part.first][part.second].attempts;
     // The latest has no number.
@@ -227,7 +235,7 @@ Result<RecordText> read_json(const std::string& file, std::string_view input) {
 class ScriptReader {
  public:
   Result<RecordText> read(const std::string& file, std::string_view input) {
-    auto script = script::read_script(file, input);
+    auto script = script::read_script(file, script::in_current_spelling(input));
     if (!script) return fail(script.error());
     for (script::ScriptBlock& block : script->blocks) {
       for (const std::string& comment : block.comments) {
@@ -241,7 +249,8 @@ class ScriptReader {
       Attempt& now = attempt();
       for (script::Command& command : block.commands) now.commands.push_back(std::move(command));
     }
-    for (auto& [_, part] : parts_) {
+    for (auto& [number, part] : parts_) {
+      for (Attempt& one : part.attempts) carry_over_checksums(number, input, one);
       part.tried = static_cast<std::uint32_t>(part.attempts.size());
       number_by_position(part.attempts);
     }

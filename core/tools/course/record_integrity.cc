@@ -5,7 +5,10 @@
 #include "base/digest.h"
 #include "base/json_string.h"
 #include "base/orrery_version.h"
+#include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/runs/saved_run.h"
+#include "script/console/syntax/old_spellings.h"
 
 namespace orrery::course {
 
@@ -28,13 +31,49 @@ bool spells_commands_alike(const Attempt& attempt) {
          attempt.release == "0.4.3" || attempt.release == "0.3.1" || attempt.release == "0.2.0";
 }
 
+std::string checksum_with_line(std::size_t part, const Attempt& attempt, std::string_view line) {
+  const std::string input =
+      text("{}|{}|{}|{}", attempt.checksum, part, attempt.worlds.value_or(""), line);
+  return text("{:016x}", digest_bytes(without_spaces(input)));
+}
+
+std::string checksum_of_lines(std::size_t part, const Attempt& attempt,
+                              const std::vector<std::string>& lines) {
+  Attempt sum{.worlds = attempt.worlds};
+  for (const std::string& line : lines) sum.checksum = checksum_with_line(part, sum, line);
+  return sum.checksum;
+}
+
+// The last field of Attempt::end, with the space before it.
+std::string end_digest_of_lines(const std::vector<std::string>& lines) {
+  return text(" {:08x}", script::low_digest(digest_bytes(joined(lines, "\n") + "\n")));
+}
+
 }  // namespace
 
 std::string checksum_with(std::size_t part, const Attempt& attempt,
                           const script::Command& command) {
-  const std::string input = text("{}|{}|{}|{}", attempt.checksum, part, attempt.worlds.value_or(""),
-                                 script::to_text(command.body));
-  return text("{:016x}", digest_bytes(without_spaces(input)));
+  return checksum_with_line(part, attempt, script::to_text(command.body));
+}
+
+void carry_over_checksums(std::size_t part, std::string_view stored, Attempt& attempt) {
+  if (script::in_current_spelling(stored) == stored) return;
+  const std::vector<script::SourceLine> stored_lines = script::lines_of("", stored);
+  std::vector<std::string> typed;
+  std::vector<std::string> current;
+  for (const script::Command& command : attempt.commands) {
+    current.push_back(script::to_text(command.body));
+    const auto line =
+        std::ranges::find(stored_lines, command.place.line, &script::SourceLine::number);
+    const bool is_respelled =
+        line != stored_lines.end() && script::in_current_spelling(line->text) != line->text;
+    typed.push_back(is_respelled ? std::string(trimmed(line->text)) : current.back());
+  }
+  if (attempt.checksum == checksum_of_lines(part, attempt, typed))
+    attempt.checksum = checksum_of_lines(part, attempt, current);
+  if (const std::string digest = end_digest_of_lines(typed); attempt.end.ends_with(digest))
+    attempt.end.replace(attempt.end.size() - digest.size(), digest.size(),
+                        end_digest_of_lines(current));
 }
 
 Integrity integrity_of(std::size_t part, const Attempt& attempt) {

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "course/lab_record.h"
@@ -21,6 +22,10 @@ enum class Integrity : std::uint8_t {
 std::string checksum_with(std::size_t part, const Attempt& attempt, const script::Command& command);
 
 Integrity integrity_of(std::size_t part, const Attempt& attempt);
+
+// For an attempt that was parsed from in_current_spelling(stored). Its checksum and digest cover the words as they were
+// typed, so each is verified on those, and only then computed again for today's.
+void carry_over_checksums(std::size_t part, std::string_view stored, Attempt& attempt);
 
 // How often the attempt has `show me`.
 std::uint32_t solutions_shown(const Attempt& attempt);

@@ -50,14 +50,10 @@ bool is_operation(const script::CommandRow& row, const std::string& line) {
          (row.group == script::Group::Client && !only_reads(row, line));
 }
 
-bool limits_all(const std::string& what) {
-  return what == "operations" || what == "deeds";
-}
-
 bool counts_toward(const std::string& what, const std::string& line, TaskRule rule) {
   const script::CommandRow* row = command_in(line);
   if (row == nullptr) return false;
-  if (limits_all(what)) return is_operation(*row, line);
+  if (what == "operations") return is_operation(*row, line);
   return row->name == what ||
          (rule == TaskRule::AllEffects && line.find(text(" --{}=", what)) != std::string::npos);
 }
@@ -65,10 +61,8 @@ bool counts_toward(const std::string& what, const std::string& line, TaskRule ru
 // `words` is a line. In a command that carries another, such as `repeat 3 crash n1`, any word may be a command.
 bool uses(const std::vector<std::string_view>& words, bool carries_command, std::string_view what) {
   if (what.starts_with("--")) {
-    return std::ranges::any_of(words, [&](std::string_view word) {
-      const std::string_view flag = word.substr(0, word.find('='));
-      return flag == what || (flag == "--quirk" && what == "--bug");
-    });
+    return std::ranges::any_of(
+        words, [&](std::string_view word) { return word.substr(0, word.find('=')) == what; });
   }
   // `compact --crash=n1` crashes a member too.
   const auto is_its_flag = [&](std::string_view word) {
@@ -99,7 +93,7 @@ bool uses_subcommand(const script::CommandBody& body, bool carries_command, std:
 }  // namespace
 
 std::string to_text(const Limit& limit) {
-  if (limits_all(limit.what)) return text("At most {}", count_text(limit.maximum, "operation"));
+  if (limit.what == "operations") return text("At most {}", count_text(limit.maximum, "operation"));
   if (limit.maximum == 0) return text("No `{}`", limit.what);
   return text("`{}` at most {}", limit.what,
               limit.maximum == 1 ? "once" : text("{} times", limit.maximum));
@@ -171,8 +165,8 @@ std::string over_limit(const Limit& limit, const script::Interpreter& run, std::
       lines_since(run, from, rule),
       [&](const sim::CommandMark& one) { return counts_toward(limit.what, one.line, rule); }));
   if (count <= limit.maximum) return {};
-  const std::string what = limits_all(limit.what) ? text("{} operations", count)
-                                                  : text("`{}` {} times", limit.what, count);
+  const std::string what = limit.what == "operations" ? text("{} operations", count)
+                                                      : text("`{}` {} times", limit.what, count);
   return text("You used {}, but the task allows at most {}.", what, limit.maximum);
 }
 

@@ -20,7 +20,7 @@ enum class TaskRule : std::uint8_t {
 };
 
 struct Limit {
-  std::string what;  // "operations" (or its alias "deeds"), or a command such as "crash"
+  std::string what;  // "operations", or a command such as "crash"
   std::uint64_t maximum = 0;
 };
 

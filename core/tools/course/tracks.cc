@@ -5,7 +5,6 @@
 #include <iterator>
 #include <utility>
 
-#include "base/strings/search_terms.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/lab_heading.h"
@@ -103,14 +102,6 @@ std::string topic_of(const Lab& lab) {
 
 bool is_built_in(const Lab& lab) {
   return place_in_course(lab) < kCourse.size();
-}
-
-bool is_track_alias(std::string_view name, const Lab& lab) {
-  if (!is_built_in(lab)) return false;
-  const auto row = kCourse.begin() + static_cast<std::ptrdiff_t>(place_in_course(lab));
-  const auto first = std::ranges::find(kCourse, row->track, &CourseRow::track);
-  const std::string_view track = std::ranges::find(kTracks, row->track, &TrackRow::name)->title;
-  return lower_case_words(name) == lower_case_words(text("{} {}", track, row - first + 1));
 }
 
 std::vector<Lab> in_teaching_order(const std::vector<Lab>& labs) {

@@ -29,9 +29,6 @@ std::vector<Track> course_map(const std::vector<Lab>& labs);
 std::vector<Lab> in_teaching_order(const std::vector<Lab>& labs);
 // The lab that follows this one in teaching order, if any.
 std::optional<Lab> next_lab(const Lab& lab, const std::vector<Lab>& labs);
-// Whether the text is the name that earlier releases showed for the lab: its track and its position there, as in
-// "Consensus 6" for lab 7.
-bool is_track_alias(std::string_view name, const Lab& lab);
 // The labs to take first, as in "labs 5 and 12". Empty if there are none.
 std::string prerequisites_of(const TrackLab& lab);
 // Whether the lab is part of the course, and not a teacher's own.

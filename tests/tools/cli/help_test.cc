@@ -13,7 +13,7 @@ namespace {
 
 struct HelpRow {
   std::string command;
-  std::string takes;  // besides --help and --help-all
+  std::string takes;  // besides --help
 };
 
 const std::vector<HelpRow> kHelp{
@@ -108,44 +108,17 @@ INSTANTIATE_TEST_SUITE_P(Commands, HelpPage, testing::ValuesIn(kHelp), [](const 
   return name;
 });
 
-TEST(OldSpellings, AreListedByHelpAllButNotByHelp) {
-  const std::string all = orrery("--help-all").out;
-  const std::string help = orrery("--help").out + orrery("fuzz --help").out +
-                           orrery("lab --help").out + orrery("share --help").out;
+TEST(OldSpellings, AreRefusedWithTheirNewNames) {
+  for (const auto& [line, hint] :
+       {std::pair("hunt --seeds 1", "`hunt` is now `fuzz`"),
+        {"quirks", "`quirks` is now `bugs`"},
+        {"lab hand-out 1 given", "`hand-out` is now `starter`"},
+        {"fuzz --quirk=none", "`--quirk` is now `--bug`"},
+        {"share missing.orrery --without-values", "`--without-values` is now `--anonymize`"}}) {
+    const ProcessResult result = orrery(line);
 
-  for (const char* old : {"hunt", "quirks", "hand-out", "--quirk", "--claim", "--breaks",
-                          "--patience", "--without-values", "favours", "--view engine",
-                          "--layout hunt", "limit deeds", "--deeds"}) {
-    EXPECT_NE(all.find(text(" {} ", old)), std::string::npos) << old;
-    EXPECT_EQ(help.find(old), std::string::npos) << old;
-  }
-}
-
-TEST(OldSpellings, BehaveLikeTheDocumentedOnes) {
-  struct Row {
-    std::string documented;
-    std::string old;
-    int status = 0;
-  };
-  // Each flag gets a bad value, so the error shows which option received it.
-  const std::vector<Row> rows{
-      {"bugs --json", "quirks --json", 0},
-      {"lab starter --help", "lab hand-out --help", 0},
-      {"fuzz --bug nonsense", "hunt --quirk nonsense", 2},
-      {"fuzz --invariant nonsense", "hunt --claim nonsense", 2},
-      {"fuzz --violates nonsense", "hunt --breaks nonsense", 2},
-      {"fuzz --time-limit nonsense", "hunt --patience nonsense", 2},
-      {"share missing.orrery --anonymize", "share missing.orrery --without-values", 2}};
-
-  for (const Row& row : rows) {
-    const ProcessResult documented = orrery(row.documented);
-    const ProcessResult old = orrery(row.old);
-
-    EXPECT_EQ(documented.status, row.status) << row.documented;
-    EXPECT_EQ(old.status, row.status) << row.old;
-    EXPECT_EQ(old.out, documented.out) << row.old;
-    EXPECT_EQ(old.err, documented.err) << row.old;
-    EXPECT_EQ(old.err.find("not expected"), std::string::npos) << old.err;
+    EXPECT_EQ(result.status, 2) << line;
+    EXPECT_NE(result.err.find(hint), std::string::npos) << result.err;
   }
 }
 

@@ -115,9 +115,7 @@ TEST_F(CheckCoverage, MergingMatchesUnevaluatedInvariantsByName) {
 
   expect_ending(merge + shard(2, R"("unevaluated":["other"],"unevaluated_names":["StateEq"])"), 3,
                 "reworded");
-  expect_ending(
-      merge + shard(2, R"("unevaluated":["the invariant StateEq was never evaluated: x"])"), 3,
-      "reworded");
+  expect_ending(merge + shard(2, R"("unevaluated":["without a name"])"), 2, "expected a line");
   expect_ending(merge + shard(2, R"("unevaluated":["reworded"],"unevaluated_names":["Progress"])"),
                 0, "");
 }

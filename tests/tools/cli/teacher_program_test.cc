@@ -27,7 +27,7 @@ class Teacher : public testing::Test {
 };
 
 TEST_F(Teacher, AStudentCopyIsAWorkingLabWithoutTheSolution) {
-  const ProcessResult given = orrery("lab hand-out timed-out " + folder_ + "/given --student anna");
+  const ProcessResult given = orrery("lab starter timed-out " + folder_ + "/given --student anna");
   ASSERT_EQ(given.status, 0) << given.err;
   const std::string script = platform::read_file(folder_ + "/given/scenario.crank").value_or("");
   EXPECT_EQ(script.find("\ngoal "), std::string::npos);
@@ -35,7 +35,7 @@ TEST_F(Teacher, AStudentCopyIsAWorkingLabWithoutTheSolution) {
   EXPECT_EQ(result.status, 0) << result.err;
   EXPECT_NE(result.out.find("Task: "), std::string::npos) << result.out;
   EXPECT_NE(result.out.find("contains no solution"), std::string::npos) << result.out;
-  ASSERT_EQ(orrery("lab hand-out timed-out " + folder_ + "/given.zip").status, 0);
+  ASSERT_EQ(orrery("lab starter timed-out " + folder_ + "/given.zip").status, 0);
   EXPECT_EQ(platform::read_file(folder_ + "/given.zip").value_or("").substr(0, 2), "PK");
 }
 

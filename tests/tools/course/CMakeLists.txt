@@ -5,7 +5,7 @@ orrery_test(course SOURCES authoring/author_test.cc authoring/starter_test.cc co
   student_function_test.cc goal_facts_test.cc ../../debugger/session/source_text_test.cc lab_rules_test.cc gradebook/roster_test.cc
   authoring/lazy_attempts_test.cc dead_end_test.cc
   USES anonymize course function_grader raft_grader gradebook authoring)
-orrery_test(lab_record SOURCES record_combining_test.cc record_test.cc old_records_test.cc grade_test.cc USES course authoring)
+orrery_test(lab_record SOURCES record_combining_test.cc record_spelling_test.cc record_test.cc old_records_test.cc grade_test.cc USES course authoring)
 orrery_test(bug_catalog SOURCES bug_catalog/bug_page.cc bug_catalog/bug_pages_test.cc
   bug_catalog/museum_test.cc bug_catalog/search_test.cc bug_catalog/symptoms_test.cc
   bug_catalog/log_messages_test.cc

@@ -56,7 +56,7 @@ TEST(GoalFacts, EveryTermIsReportedInASentence) {
   for (const script::TermRow& row : script::term_table()) {
     // These lead to other terms, can be a lab's answer, or need a student's program.
     if (is_one_of(row.name, {"member", "members", "clients", "watches", "count", "min", "max",
-                             "bugs", "quirks", "var", "var_number", "ttl"}))
+                             "bugs", "var", "var_number", "ttl"}))
       continue;
     SCOPED_TRACE(row.name);
     const auto never = script::parse_invariant(text("({0}) != ({0})", row.example));

@@ -116,7 +116,7 @@ TEST_F(LabGoals, ForbiddenCommandsAndFlagsAreRefusedInEverySpelling) {
   const LabProgress course = at_task();
   for (const char* line :
        {"crash n1", "quietly crash n1", "repeat 2 crash n1", "restart n1 --bug none",
-        "restart n1 --quirk none", "compact 2 --crash=n1"}) {
+        "restart n1 --bug none", "compact 2 --crash=n1"}) {
     EXPECT_FALSE(course.allows(script::parse_command_text("", line).value())) << line;
   }
   EXPECT_TRUE(course.allows(script::parse_command_text("", "put crash now").value()));

@@ -268,7 +268,7 @@ TEST(LabWithAnExercise, ShowsTheStarterCodeInPlaceOfTheSolution) {
   for (const char* line : {"source catch_up.cc", "source watch/catch_up.cc:8"}) {
     EXPECT_THAT(shown("09-watcher-groups", line), HasSubstr("This placeholder"));
   }
-  EXPECT_THAT(shown("09-watcher-groups", "source handler/catch_up.cc"),
+  EXPECT_THAT(shown("09-watcher-groups", "source calls/wait_applied.cc"),
               Not(HasSubstr("This placeholder")));
   EXPECT_THAT(shown("03-voting", "source Log::is_up_to_date"), HasSubstr("// Your code."));
   EXPECT_THAT(shown("17-lost-delete", "source add_row"),

@@ -41,14 +41,14 @@ TEST(Tracks, TheNextLabFollowsTheTeachingOrderAndNotTheNumbers) {
   EXPECT_FALSE(next_lab(*find_lab("28", labs), labs));
 }
 
-TEST(Tracks, ATeachersOwnLabIsListedLastAndKeepsANumberThatTheCourseTookLater) {
+TEST(Tracks, ATeachersOwnLabIsListedLastAndLeavesItsNumberToABuiltInLab) {
   std::vector<Lab> labs = built_in_labs();
   labs.push_back({.folder = "labs/30-two-tills", .number = 30, .name = "two-tills"});
   labs.push_back({.folder = "labs/03-mine", .number = 3, .name = "mine"});
 
   EXPECT_EQ(course_map(labs).back().title, "Other labs");
   EXPECT_EQ(course_map(labs).back().labs.size(), 2U);
-  EXPECT_EQ(find_lab("30", labs)->name, "two-tills");
+  EXPECT_EQ(find_lab("two-tills", labs)->number, 30);
   EXPECT_EQ(find_lab("3", labs)->name, "voting");
 }
 

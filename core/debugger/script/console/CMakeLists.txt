@@ -26,7 +26,7 @@ orrery_library(console
     commands/why.cc commands/reconcile.cc debugger/condition_parts.cc debugger/question_reading.cc
     runs/edited_replay.cc runs/schedule_follower.cc program_progress.cc runs/recovery_check.cc show/unmet_goals.cc
     syntax/command_table.cc syntax/command_text.cc syntax/completion.cc syntax/help.cc syntax/matcher.cc
-    syntax/parser.cc syntax/script.cc syntax/txn_text.cc syntax/unicode_lookalikes.cc
+    syntax/old_spellings.cc syntax/parser.cc syntax/script.cc syntax/txn_text.cc syntax/unicode_lookalikes.cc
     shell/shell_command_translation.cc shell/shell_operators.cc shell/shell_text.cc syntax/as_etcdctl.cc
     show/show_storage.cc
     debugger/line_session.cc commands/line_stepping.cc commands/scenario.cc fault_endings.cc step_events.cc

@@ -26,7 +26,6 @@ struct WatchedInvariant {
   // Whether it held after the last step; empty if it could not be evaluated.
   std::optional<bool> holds = {};
   std::optional<std::uint64_t> broken_at = {};  // its first violation on the current branch
-  std::uint64_t after_breakpoint = 0;           // the number of the last breakpoint set before it
   std::optional<std::uint64_t> added_at =
       {};  // the step from which it must hold; older saved runs omit it
 };

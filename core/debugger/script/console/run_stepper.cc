@@ -66,7 +66,6 @@ Result<void> RunStepper::add_invariant(std::string name, Expression invariant) {
   if (auto checked = check_messages_in(invariant, world()); !checked) return checked;
   const auto added = monitor().add({.name = std::move(name),
                                     .invariant = std::move(invariant),
-                                    .after_breakpoint = breakpoint_set().last_number(),
                                     .added_at = timeline().position()});
   return added ? watch_invariants() : added;
 }

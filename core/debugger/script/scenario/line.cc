@@ -20,8 +20,7 @@ std::optional<UserLine::Kind> kind_of_nested(const script::CommandBody& body) {
 
 std::optional<UserLine::Kind> kind_of_aside(const script::PlainCommand& command) {
   const std::string_view name = command.row->name;
-  if (name == "always" || (name == "forget" && !command.arguments.has("N")))
-    return UserLine::Kind::Invariant;
+  if (name == "always" || name == "forget") return UserLine::Kind::Invariant;
   if (name == "mark") return UserLine::Kind::Mark;
   // A variable's value depends on where the line debugger stands.
   if (name == "print" && command.arguments.expression("EXPR").empty()) return std::nullopt;

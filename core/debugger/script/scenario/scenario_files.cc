@@ -7,6 +7,7 @@
 #include "script/console/release_options.h"
 #include "script/console/runs/earlier_meaning.h"
 #include "script/console/shell/shell_operators.h"
+#include "script/console/syntax/old_spellings.h"
 #include "script/language/text/scanner.h"
 #include "script/scenario/exact_replay.h"
 #include "script/scenario/expected_output.h"
@@ -37,7 +38,7 @@ std::string stored_text(const std::string& text) {
 Result<UserLine> stored_line(const std::string& text) {
   const script::SourceLine source{"line", 1, text};
   const auto word = script::Scanner(source).word();
-  return parse_line(word && word->quoted ? word->text : text);
+  return parse_line(script::in_current_spelling(word && word->quoted ? word->text : text));
 }
 
 // "main:9..60", with a "+" if later steps extend the line.

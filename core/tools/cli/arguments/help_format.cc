@@ -1,11 +1,11 @@
 #include "cli/arguments/help_format.h"
 
+#include <algorithm>
 #include <array>
 #include <initializer_list>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "base/text.h"
 
@@ -13,65 +13,30 @@ namespace orrery::cli {
 
 namespace {
 
-struct OldSpelling {
-  std::string_view command;  // the words before the name
-  std::string_view old_name;
-  std::string_view name;
+struct RenamedArgument {
+  std::string_view was;
+  std::string_view is;
 };
 
-constexpr std::array kOldSpellings{
-    OldSpelling{"orrery", "hunt", "fuzz"},
-    OldSpelling{"orrery", "quirks", "bugs"},
-    OldSpelling{"orrery lab", "hand-out", "starter"},
-    OldSpelling{"orrery fuzz", "--quirk", "--bug"},
-    OldSpelling{"orrery fuzz", "--claim", "--invariant"},
-    OldSpelling{"orrery fuzz", "--breaks", "--violates"},
-    OldSpelling{"orrery fuzz", "--patience", "--time-limit"},
-    OldSpelling{"orrery fuzz --only", "cuts", "partitions"},
-    OldSpelling{"orrery fuzz --only", "stalls", "pauses"},
-    OldSpelling{"orrery fuzz --only", "favours", "priorities"},
-    OldSpelling{"orrery share", "--without-values", "--anonymize"},
-    OldSpelling{"orrery-gui", "--room", "--disk-quota"},
-    OldSpelling{"orrery-gui", "--view engine", "--view debugger"},
-    OldSpelling{"orrery-gui", "--layout hunt", "--layout diagnosis"},
-    OldSpelling{"(script)", "claims", "invariants"},
-    OldSpelling{"(script)", "door open", "listen"},
-    OldSpelling{"(script)", "door here", "listen here"},
-    OldSpelling{"(script)", "door close", "listen close"},
-    OldSpelling{"(script)", "forget N", "delete N"},
-    OldSpelling{"(script)", "limit deeds", "limit operations"},
-    OldSpelling{"(script) monkey", "--deeds", "--operations"},
-    OldSpelling{"(script) cluster, restart", "--quirk", "--bug"},
-    OldSpelling{"(expression)", "quirks", "bugs"},
-    OldSpelling{"(expression)", "consistent", "consistent_index"},
-};
+constexpr auto kRenamedArguments = std::to_array<RenamedArgument>({
+    {"hunt", "fuzz"},
+    {"quirks", "bugs"},
+    {"hand-out", "starter"},
+    {"--quirk", "--bug"},
+    {"--claim", "--invariant"},
+    {"--breaks", "--violates"},
+    {"--patience", "--time-limit"},
+    {"--without-values", "--anonymize"},
+    {"--help-all", "--help"},
+});
 
 class HelpFormatter : public CLI::Formatter {
  public:
-  std::string make_help(const CLI::App* app, std::string name,
-                        CLI::AppFormatMode mode) const override {
-    std::string page = CLI::Formatter::make_help(app, std::move(name), CLI::AppFormatMode::Normal);
-    if (mode != CLI::AppFormatMode::All) return page;
-    page += "\nOld spellings that still work:\n";
-    for (const OldSpelling& one : kOldSpellings) {
-      page += text("  {:<27} {:<17} same as {}\n", one.command, one.old_name, one.name);
-    }
-    return page;
-  }
-
   // The first line of a description is its summary. The rest appears on the subcommand's own page.
   std::string make_subcommand(const CLI::App* command) const override {
     const std::string description = command->get_description();
     return text("  {:<14} {}\n", command->get_name(),
                 description.substr(0, description.find('\n')));
-  }
-
-  std::string make_option_name(const CLI::Option* option, bool is_positional) const override {
-    std::string names = CLI::Formatter::make_option_name(option, is_positional);
-    for (const OldSpelling& one : kOldSpellings) {
-      if (names == text("{},{}", one.name, one.old_name)) return std::string(one.name);
-    }
-    return names;
   }
 };
 
@@ -79,9 +44,16 @@ class HelpFormatter : public CLI::Formatter {
 
 void set_up_help(CLI::App& app) {
   app.formatter(std::make_shared<HelpFormatter>());
-  app.set_help_all_flag(
-      "--help-all",
-      "Print this help, then list the old names of commands and options that still work");
+}
+
+std::string renamed_argument_hints(const std::vector<std::string>& unknown) {
+  std::string out;
+  for (const std::string& word : unknown) {
+    const std::string_view name = std::string_view(word).substr(0, word.find('='));
+    const auto row = std::ranges::find(kRenamedArguments, name, &RenamedArgument::was);
+    if (row != kRenamedArguments.end()) out += text("`{}` is now `{}`.\n", row->was, row->is);
+  }
+  return out;
 }
 
 // completion.bash finds the subcommands under the headings that end in "commands".

@@ -10,7 +10,6 @@ void add_lab_starter(ProgramCommands& all, CLI::App* command) {
   const auto [give, given] = all.add(
       "starter", hand_out,
       "Write a copy of a lab for students, with the solutions and answers removed", command);
-  give->alias("hand-out");
   give->add_option("LAB", given.what, "A lab's number, name or directory")->required();
   give->add_option("TO", given.to, "Output directory or *.zip file")->required();
   give->add_option("--student", given.student,

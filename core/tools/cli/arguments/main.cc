@@ -218,7 +218,6 @@ void add_bugs(ProgramCommands& all) {
       all.add("bugs", bugs,
               "List the historical etcd bugs that can be switched on\nEach entry gives the etcd "
               "issue, the affected releases and the invariant that the bug violates.");
-  command->alias("quirks");
   command->add_option(
       "NAME", options.name,
       "A bug's name or etcd issue number, to show only that bug; an etcd release, to show the bugs "
@@ -289,14 +288,14 @@ void add_share(ProgramCommands& all) {
       "--text", options.text,
       "Include only a text description of the run's events, without the interactive simulator");
   command->add_flag(
-      "--anonymize,--without-values", options.without_values,
+      "--anonymize", options.without_values,
       "Replace keys, values and names with pseudonyms of the same length and sort order");
   command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer("example: orrery share found/RevMonotone-seed1.orrery");
 }
 
 void add_fuzzed_cluster_options(CLI::App* command, fuzz::FuzzOptions& world) {
-  command->add_option("--bug,--quirk", world.bugs,
+  command->add_option("--bug", world.bugs,
                       "Switch on these bugs in every member, by name or etcd issue number (see "
                       "`orrery bugs`)");
   command->add_option("--without", world.without,
@@ -373,7 +372,6 @@ void add_fuzz(ProgramCommands& all) {
       "fuzz", fuzz_seeds,
       "Search random event orders and faults for invariant violations\nRuns one simulation per "
       "random seed and checks every invariant after every step.\nStops at the first violation.");
-  command->alias("hunt");
   fuzz::FuzzOptions& world = options.options;
   add_fuzzed_cluster_options(command, world);
   add_go_raft_options(command, options);
@@ -392,9 +390,9 @@ void add_fuzz(ProgramCommands& all) {
       "pauses, "
       "disks, clients and compactions, or those of `outcomes --faults`, such as crash=20s");
   command->add_option(
-      "--invariant,--claim", options.invariants,
+      "--invariant", options.invariants,
       "An additional condition to check after every step, such as \"rev(n1) < 10\"");
-  command->add_option("--violates,--breaks", world.invariants.alone,
+  command->add_option("--violates", world.invariants.alone,
                       "Look only for violations of the invariant with this name. "
                       "docs/reference/invariants.md lists the names");
   command->add_option("--seeds", options.seeds, "Range of random seeds to try, such as 1..100");
@@ -411,7 +409,7 @@ void add_fuzz(ProgramCommands& all) {
                       "Directory in which to save each run that violates an invariant");
   command->add_flag("--shrink", options.shrink,
                     "Minimize the failing run and write it as a script");
-  command->add_option("--time-limit,--patience", options.time_limit,
+  command->add_option("--time-limit", options.time_limit,
                       "Approximate time limit in seconds for minimizing one failing run with "
                       "--shrink (default: 26). Orrery converts the limit to a number of simulation "
                       "steps, so that fast and slow machines give the same result. One second "
@@ -494,7 +492,9 @@ int run(int argc, char** argv) {
     std::ranges::reverse(args);
     app.parse(args);
   } catch (const CLI::ParseError& error) {
-    return app.exit(error) == 0 ? kHolds : kUsageError;
+    if (app.exit(error) == 0) return kHolds;
+    err(renamed_argument_hints(app.remaining(true)));
+    return kUsageError;
   }
   return all.run();
 }

@@ -73,10 +73,10 @@ std::string world_of(const FuzzCommand& command) {
   };
   say("program", command.go_raft.empty() ? options.program : "");
   say("go-raft", command.go_raft), say("part", command.part), say("as", options.release),
-      say("preset", options.preset), say("quirk", options.bugs), say("without", options.without);
+      say("preset", options.preset), say("bug", options.bugs), say("without", options.without);
   say("members", options.members == 0 ? "" : std::to_string(options.members));
-  say("only", command.only), say("claim", joined(command.invariants, " --claim ")),
-      say("breaks", options.invariants.alone);
+  say("only", command.only), say("invariant", joined(command.invariants, " --invariant ")),
+      say("violates", options.invariants.alone);
   say("budget", std::to_string(options.budget));
   return out;
 }

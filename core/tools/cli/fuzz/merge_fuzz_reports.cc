@@ -12,7 +12,6 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/fuzz/fuzz_premises.h"
-#include "cli/fuzz/old_fuzz_reports.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
 
@@ -77,11 +76,10 @@ Result<void> take_coverage(Merge& merge, const std::string& file, const Json& li
 
 // One shard that evaluated an invariant is enough.
 void take_unevaluated(Merge& merge, const Json& line) {
-  const auto names = line.value("unevaluated_names", std::vector<std::string>());
+  const Json names = line.value("unevaluated_names", Json::array());
   std::vector<UnevaluatedInvariant> own;
   for (const std::string& sentence : line.value("unevaluated", std::vector<std::string>())) {
-    const bool is_named = own.size() < names.size();
-    own.push_back({is_named ? names[own.size()] : invariant_in_old_report(sentence), sentence});
+    own.push_back({names.at(own.size()).get<std::string>(), sentence});
   }
   if (!merge.unevaluated) merge.unevaluated = own;
   std::erase_if(*merge.unevaluated, [&](const UnevaluatedInvariant& one) {
@@ -162,7 +160,7 @@ Result<void> take_file(Merge& merge, const std::string& file) {
       }
       if (const auto taken = take_sum(merge, file, line); !taken) return taken;
       ends = true;
-    } catch (const Json::type_error&) {
+    } catch (const Json::exception&) {
       return no_line(file, i + 1, lines[i]);
     }
   }

@@ -48,7 +48,6 @@ constexpr std::array kTermWordings{
     TermWording{"commit", "The commit index"},
     TermWording{"applied", "The applied index"},
     TermWording{"consistent_index", "The consistent index"},
-    TermWording{"consistent", "The consistent index"},
     TermWording{"consistent_on_disk", "The consistent index on disk"},
     TermWording{"commit_on_disk", "The commit index on disk"},
     TermWording{"logged", "The text {k}", "in the log"},

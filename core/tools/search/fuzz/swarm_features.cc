@@ -14,13 +14,6 @@ constexpr std::array<std::string_view, kFeatures> kNames{
     "compactions", "watches",    "roles",  "passwords",  "leases", "members",
     "leaders",     "defrags",    "disks",  "recoveries", "alarms", "overlaps"};
 
-// Maps the spellings of earlier releases to the documented ones.
-std::string_view documented_feature_name(std::string_view name) {
-  if (name == "cuts") return "partitions";
-  if (name == "stalls") return "pauses";
-  return name == "favours" ? "priorities" : name;
-}
-
 }  // namespace
 
 Result<SwarmFeatures> parse_features(std::string_view list) {
@@ -28,7 +21,7 @@ Result<SwarmFeatures> parse_features(std::string_view list) {
   SwarmFeatures out;
   if (list == "none") return out;
   for (const std::string& word : split_list(list)) {
-    const auto name = std::ranges::find(kNames, documented_feature_name(word));
+    const auto name = std::ranges::find(kNames, word);
     if (name == kNames.end()) {
       return fail(Errc::InvalidArgument,
                   text("--only {}: expected all, none, or some of {}", quoted(word),

@@ -8,7 +8,9 @@
 #include "explain/narration/step_granularity.h"
 #include "script/console/debugger/history_scan.h"
 #include "script/console/debugger/step_search.h"
+#include "script/console/runs/debugger_setup.h"
 #include "script/console/show/server_log.h"
+#include "script/console/syntax/old_spellings.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {
@@ -259,25 +261,42 @@ TEST(StepGranularity, SteppingStopsBetweenTheBatchesOfACompaction) {
   for (const std::size_t stop : inside) EXPECT_EQ(recorded.stop_after(stop - 1), stop);
 }
 
-TEST(Spellings, OldAndNewCommandSpellingsBothWorkAndAreEchoedAsTyped) {
-  for (const char* line : {"cluster 3 --bug=none", "cluster 3 --quirk=none",
-                           "restart n1 --bug=none", "restart n1 --quirk=none", "claims",
-                           "invariants", "listen 2379", "door open 2379", "listen close"}) {
-    const auto command = parse_command_text("", line);
-    ASSERT_TRUE(command) << line;
-    EXPECT_EQ(to_text(command->body), line);
+TEST(Spellings, AnOldWordIsRefusedWithTheLineToWriteInstead) {
+  for (const auto& [old, current] :
+       {std::pair("cluster 3 --quirk=none", "cluster 3 --bug=none"),
+        {"repeat 2 restart n1 --quirk none", "restart n1 --bug none"},
+        {"claims", "invariants"},
+        {"forget 2", "delete 2"},
+        {"door open 2379", "listen 2379"},
+        {"door close", "listen close"},
+        {"limit deeds 3", "limit operations 3"},
+        {"monkey --deeds=3", "monkey --operations=3"},
+        {"expect count(n1.quirks) == 0", "expect count(n1.bugs) == 0"},
+        {"always consistent: n1.consistent > 0", "always consistent: n1.consistent_index > 0"}}) {
+    const auto command = parse_command_text("", old);
+    ASSERT_FALSE(command) << old;
+    EXPECT_TRUE(command.error().detail.ends_with(current)) << command.error().detail;
+    EXPECT_TRUE(in_current_spelling(old).ends_with(current)) << old;
   }
-  for (const std::string flag : {"--bug", "--quirk"}) {
-    TestConsole console;
-    console.run("cluster 1 " + flag + " auth_ops_skip_ci_save\nexpect count(n1.bugs) == 1");
-    console.run("crash n1\nrestart n1 " + flag + " none\nexpect count(n1.quirks) == 0");
-  }
-  TestConsole console;
-  console.run("break steps > 9\nalways small: steps < 99");
-  EXPECT_EQ(console.run("invariants"), "always small: steps < 99 (holds)\n");
-  EXPECT_EQ(console.run("claims"),
-            "break 1: steps > 9 (does not hold, met 0 times)\nalways small: steps < 99 (holds)\n");
-  EXPECT_EQ(get<Listen>(console.execute("listen 2379").demand).port, 2379);
+}
+
+TEST(Spellings, KeysValuesNamesAndCommentsKeepTheirWords) {
+  const std::string lines =
+      "# claims\r\nput n1.consistent quirks\nforget claims\n\nanswer 2) it is consistent\nquirks";
+  EXPECT_EQ(in_current_spelling(lines), lines);
+}
+
+TEST(Spellings, ASavedRunOpensWithItsOldWordsConverted) {
+  const auto run = read_run(
+      "old.orrery", "orrery 1\nrelease 0.4.5\nschedule 1\n\n> restart n1 --quirk=none\n\nend 0\n");
+  ASSERT_TRUE(run) << run.error().detail;
+  EXPECT_EQ(run->commands.at(0).text, "restart n1 --bug=none");
+
+  const TestConsole console;
+  const RecordedProbe pin{.kind = RecordedProbe::Kind::Pin, .label = "1", .text = "n1.consistent"};
+  const auto parsed = parse_setup("old.orrery", {.probes = {pin}}, console.interpreter.timeline());
+  ASSERT_TRUE(parsed) << parsed.error().detail;
+  EXPECT_EQ(to_text(parsed->setup.pins.at(0).expression), "n1.consistent_index");
 }
 
 }  // namespace

@@ -12,7 +12,9 @@
 #include "debugger/source/former_names.h"
 #include "debugger/source/source_lookup.h"
 #include "script/console/debugger/line_session.h"
+#include "script/console/debugger/line_trigger.h"
 #include "script/console/runs/debugger_setup.h"
+#include "script/console/syntax/parser.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {
@@ -196,27 +198,30 @@ TEST(LineDebugger, AStepAboveTheLimitSaysWhatItLeftOut) {
 
 TEST(LineDebugger, AFormerNameLeadsToTodaysFileOrFunction) {
   for (const debugger::FormerName& one : debugger::former_names()) {
-    const auto place = debugger::find_place(one.was);
+    const auto place = debugger::find_stored_place(one.was);
     ASSERT_TRUE(place) << place.error().detail;
-    EXPECT_EQ(place->file, debugger::find_place(one.is)->file) << one.was;
+    EXPECT_EQ(place->file, debugger::find_stored_place(one.is)->file) << one.was;
   }
-  EXPECT_THAT(TestConsole().run("source handler/catch_up.cc"), HasSubstr("must_catch_up"));
-  EXPECT_FALSE(debugger::find_place("up.cc"));
+  EXPECT_EQ(debugger::find_stored_place("server/lanes/raft_lane.cc:9"),
+            debugger::find_place("raft_lane.cc:9"));
+  EXPECT_FALSE(debugger::find_place("handler/catch_up.cc"));
+  EXPECT_FALSE(debugger::find_stored_place("up.cc"));
 }
 
-TEST(LineDebugger, ALineOfAFormerFileLeadsToItsCodeAndSaysSo) {
+TEST(LineDebugger, ALineOfAFormerFileLeadsToItsCodeOnlyOnTheServerOfAStoredAttempt) {
   for (const debugger::FormerLines& one : debugger::former_lines()) {
-    const auto place = debugger::find_place(text("{}:{}", one.path, one.first_line));
+    const auto place = debugger::find_stored_place(text("{}:{}", one.path, one.first_line));
     ASSERT_TRUE(place) << one.path << ": " << place.error().detail;
   }
-  TestConsole console = elected();
-  EXPECT_THAT(console.notes("break commit.cc:27 false"),
-              HasSubstr("its code is now in maybe_commit"));
-  ASSERT_EQ(console.interpreter.breakpoints().size(), 1U);
-  EXPECT_EQ(console.interpreter.breakpoints().front().trigger.site,
+  const auto trigger_in = [](std::uint32_t model) {
+    sim::Config config;
+    config.settings.set_model(model);
+    const Command command = parse_command_text("", "break commit.cc:27 false").value();
+    return trigger_of(sim::World(config), *arguments_of(command.body, "break"));
+  };
+  EXPECT_EQ(trigger_in(debugger::kLastModelWithFormerNames).value().site,
             site_of(place_with("replication.cc", "SafetyRule::CommitOwnTerm")).value());
-  EXPECT_THAT(console.notes("break function maybe_commit"),
-              testing::Not(HasSubstr("earlier release")));
+  EXPECT_FALSE(trigger_in(debugger::kLastModelWithFormerNames + 1));
 }
 
 TEST(LineDebugger, TheFormerFunctionOfAPhaseLeadsToItsCase) {
@@ -226,21 +231,18 @@ TEST(LineDebugger, TheFormerFunctionOfAPhaseLeadsToItsCase) {
     EXPECT_EQ(place->file->function_at(place->line)->name, one.function);
     EXPECT_TRUE(site_of(*place)) << one.was;
   }
-  EXPECT_EQ(debugger::find_place("wal_write"), place_with("raft_lane.cc", "next = write_to_wal("));
-  // A field and a function of the v2 store have this name too.
-  EXPECT_EQ(debugger::find_place("notify"), place_with("apply_lane.cc", "acquire_watch_mutex("));
+  EXPECT_EQ(debugger::find_stored_place("wal_write"),
+            place_with("raft_lane.cc", "next = write_to_wal("));
   EXPECT_FALSE(debugger::find_former_phase("replication.cc", "propose"));
 }
 
-TEST(LineDebugger, BreakTakesAFunctionByItsPresentOrFormerName) {
-  for (const std::string name : {"maybe_commit", "wal_write"}) {
-    TestConsole console;
-    console.run("cluster 3\nsettle\nbreak function " + name + "\nput a 1 &\ncontinue");
-    ASSERT_EQ(console.interpreter.breakpoints().size(), 1U) << name;
-    const Breakpoint& set = console.interpreter.breakpoints().front();
-    EXPECT_EQ(set.trigger.site, debugger::find_site(name).value());
-    EXPECT_EQ(set.hits, 1U) << name;
-  }
+TEST(LineDebugger, BreakTakesAFunctionByItsName) {
+  TestConsole console;
+  console.run("cluster 3\nsettle\nbreak function maybe_commit\nput a 1 &\ncontinue");
+  ASSERT_EQ(console.interpreter.breakpoints().size(), 1U);
+  const Breakpoint& set = console.interpreter.breakpoints().front();
+  EXPECT_EQ(set.trigger.site, debugger::find_site("maybe_commit").value());
+  EXPECT_EQ(set.hits, 1U);
 }
 
 TEST(LineDebugger, ABreakpointSavedInTheFunctionOfAPhaseMovesToItsCaseWithAWarning) {

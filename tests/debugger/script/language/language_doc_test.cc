@@ -179,8 +179,7 @@ std::string reference_page() {
   return "# Command reference\n\n"
          "The [guide](language.md) explains the language. UPPER CASE is an [argument](#arguments), "
          "`[ ]` is optional,\n"
-         "`( | )` is a choice and `...` repeats. [Old spellings](compatibility.md#old-spellings) "
-         "still work.\n"
+         "`( | )` is a choice and `...` repeats.\n"
          "The teacher's guide has the [commands for writing labs](../teaching/lab-commands.md).\n\n"
          "This page is generated from the tables behind `help` by\n"
          "`ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='LanguageManual.*'`.\n" +

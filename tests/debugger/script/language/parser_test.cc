@@ -108,7 +108,7 @@ TEST(Parser, EachCommandRoundTripsThroughText) {
       "show n2",
       "expect eventually within 3s: leader != none",
       "expect output w1\nPUT\nhello",
-      "forget 2",
+      "delete 2",
       "cluster 5 --seed 9 --as v3.4.23",
       "cluster 1 --as v3.6.4 --exact",
       "cluster 1 --as v3.6.4 --exact=false",

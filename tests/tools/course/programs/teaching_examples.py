@@ -96,7 +96,7 @@ class Quick(Examples):
                 if name == "orrery classroom":  # its --help needs the server's packages
                     usage = (ROOT / "gui/classroom/start.py").read_text("utf-8")
                 else:
-                    usage = self.shell(f"{name} --help-all")
+                    usage = self.shell(f"{name} --help")
                 self.assertIn(f"--{flag}", usage)
             else:
                 self.shell(command)

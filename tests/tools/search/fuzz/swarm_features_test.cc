@@ -85,7 +85,6 @@ TEST(SwarmFeatures, FeatureListsParseByCurrentOrOldNamesAndRejectUnknownOnes) {
   EXPECT_EQ(*parse_features("none"), SwarmFeatures());
   const SwarmFeatures renamed{SwarmFeature::Cuts, SwarmFeature::Stalls, SwarmFeature::Favours};
   EXPECT_EQ(*parse_features("partitions,pauses,priorities"), renamed);
-  EXPECT_EQ(*parse_features("cuts,stalls,favours"), renamed);
   const auto invalid = parse_features("crashes,storms");
   ASSERT_FALSE(invalid);
   EXPECT_NE(invalid.error().detail.find("defrags"), std::string::npos) << invalid.error().detail;

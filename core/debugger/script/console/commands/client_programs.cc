@@ -222,7 +222,7 @@ constexpr std::array kTransferFlags{
 
 constexpr std::array kMonkeyFlags{
     FlagRow{"operations", '\0', "COUNT", "",
-            "number of random operations to run (default: until canceled)", "0", "", 0, "deeds"},
+            "number of random operations to run (default: until canceled)", "0"},
     FlagRow{"every", '\0', "DURATION", "", "pause between operations (default: 100ms)"},
     FlagRow{"restarts", '\0', "", "", "also restart random members"},
     FlagRow{"name", '\0', "NAME", "", "name of this random client (default: monkey1, ...)"},

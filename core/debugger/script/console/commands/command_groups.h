@@ -34,17 +34,13 @@ std::span<const CommandRow> invariant_commands();
 std::span<const CommandRow> session_commands();
 std::span<const CommandRow> lab_commands();
 
-// The rows of legacy_command_table().
-CommandRow claims_command();
-CommandRow listen_command();
-
 // The flags of `cluster` and `restart` that choose a member's release and bugs.
 inline constexpr std::array kBinaryFlags{
     FlagRow{"as", '\0', "VERSION", "", "simulate this etcd release with its known bugs off"},
     FlagRow{"preset", '\0', "PRESET", "",
             "simulate this etcd release, including its known bugs that Orrery reproduces"},
     FlagRow{"bug", '\0', "BUGS", "",
-            "switch on these historical etcd bugs (comma-separated), or none", "", "", 0, "quirk"},
+            "switch on these historical etcd bugs (comma-separated), or none"},
     FlagRow{"exact", '\0', "", "",
             "with =false, follow the rules of the minor version instead of the patch release that "
             "--as or --preset names",

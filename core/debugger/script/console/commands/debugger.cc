@@ -273,8 +273,6 @@ Result<Trigger> checked_trigger(Interpreter& on, const Arguments& arguments) {
           trigger ? check_messages_in(trigger->expression, on.world()) : Result<void>();
       !known)
     return fail(known.error());
-  if (trigger && debugger::source_file(trigger->site.file) != nullptr)
-    note_moved_code(on, arguments);
   const bool is_line = trigger && trigger->kind == Trigger::Kind::Line;
   if (!is_line || on.world().config().program.empty()) return trigger;
   // Before the first reply no file is known, and the breakpoint waits for one, as in gdb.

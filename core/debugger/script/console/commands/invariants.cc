@@ -6,7 +6,6 @@
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/time_limit.h"
-#include "script/console/debugger/line_trigger.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/history_terms.h"
 #include "script/language/text/duration.h"
@@ -60,8 +59,7 @@ Result<void> always(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> forget(Interpreter& on, const Arguments& arguments) {
-  if (!arguments.has("N")) return on.monitor().forget(arguments.text("NAME"));
-  return on.breakpoint_set().remove(arguments.count("N", 0));
+  return on.monitor().forget(arguments.text("NAME"));
 }
 
 std::string_view truth_text(std::optional<bool> truth) {
@@ -76,29 +74,6 @@ void print_invariant(Interpreter& on, const WatchedInvariant& one) {
 
 Result<void> invariants(Interpreter& on, const Arguments& /*none*/) {
   for (const WatchedInvariant& one : on.invariants()) print_invariant(on, one);
-  return {};
-}
-
-// Scripts of earlier releases expect the breakpoints in this list too, in the order in which all were stated.
-Result<void> invariants_and_breakpoints(Interpreter& on, const Arguments& /*none*/) {
-  auto next = on.breakpoints().begin();
-  const auto print_breakpoints_until = [&](std::uint64_t number) {
-    for (; next != on.breakpoints().end() && next->number <= number; ++next) {
-      const std::optional<Value>& value = next->at_cursor.value;
-      const bool is_known = value && next->trigger.kind == Trigger::Kind::Condition;
-      on.say_prose(
-          wording_of(next->trigger),
-          text("break {}: {} ({}, met {}{})\n", next->number, to_text(next->trigger),
-               truth_text(is_known ? std::optional(*value == Value(true)) : std::nullopt),
-               count_text(next->hits, "time"),
-               next->stops_from > 1 ? text(", stops from time {} on", next->stops_from) : ""));
-    }
-  };
-  for (const WatchedInvariant& one : on.invariants()) {
-    print_breakpoints_until(one.after_breakpoint);
-    print_invariant(on, one);
-  }
-  print_breakpoints_until(UINT64_MAX);
   return {};
 }
 
@@ -123,8 +98,8 @@ constexpr std::array kInvariantCommands{
                .example = "always together: not any m: m.applied > leader.commit",
                .act = always},
     CommandRow{.name = "forget",
-               .usage = "(N | NAME)",
-               .help = "removes breakpoint N, or the invariant NAME that `always` added",
+               .usage = "NAME",
+               .help = "removes the invariant NAME that `always` added",
                .example = "forget together",
                .act = forget},
     CommandRow{.name = "invariants",
@@ -135,14 +110,6 @@ constexpr std::array kInvariantCommands{
 };
 
 }  // namespace
-
-CommandRow claims_command() {
-  return {.name = "claims",
-          .group = Group::Invariant,
-          .help = "an old form of `invariants` that also lists the breakpoints",
-          .example = "claims",
-          .act = invariants_and_breakpoints};
-}
 
 std::span<const CommandRow> invariant_commands() {
   return kInvariantCommands;

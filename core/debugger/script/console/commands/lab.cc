@@ -230,7 +230,7 @@ Result<void> check_forbidden(const Arguments& arguments) {
 
 Result<void> is_limit(const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
-  if (name == "operations" || name == "deeds" || find_command(name) != nullptr) return {};
+  if (name == "operations" || find_command(name) != nullptr) return {};
   return fail_at(arguments.find("NAME")->place,
                  text("expected what to limit: a command name, or `operations` (all client "
                       "requests and faults), found {}",

@@ -96,7 +96,6 @@ Result<CommandBody> cluster(const Arguments& arguments) {
                  .exact = exact_flag_in(arguments),
                  .flags = *flags,
                  .program = *program,
-                 .names_bug = arguments.has("--quirk"),
                  .without = arguments.text("--without")};
 }
 
@@ -268,17 +267,6 @@ constexpr std::array kSessionCommands{
 };
 
 }  // namespace
-
-CommandRow listen_command() {
-  return {
-      .name = "door",
-      .group = Group::Session,
-      .usage = "(open [N] | here | close)",
-      .help = "an old name for `listen`, which starts or stops the API server for external clients",
-      .example = "listen",
-      .act = request_listen,
-      .check = is_a_port};
-}
 
 std::span<const CommandRow> session_commands() {
   return kSessionCommands;

@@ -9,6 +9,7 @@
 #include "compat/safety_rule_table.h"
 #include "debugger/lines/execution_counts.h"
 #include "debugger/lines/source_text.h"
+#include "debugger/source/former_names.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/counterexample_run.h"
@@ -133,10 +134,18 @@ Result<debugger::Executions> executions_of(Interpreter& on, const Trigger& trigg
   return counts->of(trigger.site, trigger.member);
 }
 
+// A stored attempt or link sets its breakpoints by the names of its own release, and plays on that release's server.
+Result<debugger::SourceSite> core_site_of(const sim::World& world, const std::string& place) {
+  if (world.config().settings.model() > debugger::kLastModelWithFormerNames)
+    return debugger::find_site(place);
+  const auto stored = debugger::find_stored_place(place);
+  return stored ? debugger::site_of(*stored) : fail(stored.error());
+}
+
 Result<debugger::SourceSite> etcd_site_of(const sim::World& world, const std::string& place) {
   const sim::StudentFunction* function = world.config().function.get();
   const std::string file = place.substr(0, place.find(':'));
-  if (file == place) return debugger::find_site(place);
+  if (file == place) return core_site_of(world, place);
   const unsigned line = whole_number<unsigned>(place.substr(file.size() + 1)).value_or(0);
   if (function != nullptr && file == function->file) {
     const auto own = debugger::SourceFile::of_exercise(function->file, function->source, true);
@@ -147,7 +156,7 @@ Result<debugger::SourceSite> etcd_site_of(const sim::World& world, const std::st
   const debugger::SourceFile* linked = debugger::linked_student_file().get();
   if (linked != nullptr && file == linked->path())
     return site_of(debugger::SourcePlace{linked, line});
-  return debugger::find_site(place);
+  return core_site_of(world, place);
 }
 
 std::string named_place(const Arguments& arguments) {
@@ -170,7 +179,6 @@ Result<void> list_source(Interpreter& on, const Arguments& arguments) {
   const auto place = arguments.has("PLACE") ? find_shown_place(on, arguments.text("PLACE"))
                                             : place_of_work(on, debugger.first_line());
   if (!place) return fail(place.error());
-  if (place->file != on.exercise_file().get()) note_moved_code(on, arguments);
   if (const auto stop = debugger.stop_near(*place)) debugger.move_to(*stop);
   if (place->file == on.exercise_file().get()) {
     on.say_prose(Piece::Wording::Free, exercise_listing(on, *place, debugger));
@@ -326,14 +334,6 @@ constexpr std::array kSourceCommands{
 };
 
 }  // namespace
-
-void note_moved_code(Interpreter& on, const Arguments& arguments) {
-  if (!on.world().config().program.empty() ||
-      !(arguments.has("PLACE") || arguments.has("FILE:LINE")))
-    return;
-  const std::string notice = debugger::moved_code_notice(named_place(arguments));
-  if (!notice.empty()) on.note(notice);
-}
 
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments) {
   const auto site = world.config().program.empty() ? etcd_site_of(world, named_place(arguments))

@@ -39,9 +39,4 @@ std::span<const CommandRow> command_table() {
   return rows;
 }
 
-std::span<const CommandRow> legacy_command_table() {
-  static const std::array legacy_rows{claims_command(), listen_command()};
-  return legacy_rows;
-}
-
 }  // namespace orrery::script

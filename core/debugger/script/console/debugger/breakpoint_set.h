@@ -13,8 +13,6 @@ namespace orrery::script {
 class BreakpointSet {
  public:
   const std::vector<Breakpoint>& all() const { return all_; }
-  // Numbers are never reused. It is 0 before the first breakpoint.
-  std::uint64_t last_number() const { return last_number_; }
 
   // Returns the new breakpoint's number.
   std::uint64_t add(Trigger trigger, std::uint64_t stops_from, TriggerSample at_cursor);
@@ -39,7 +37,7 @@ class BreakpointSet {
 
  private:
   std::vector<Breakpoint> all_;
-  std::uint64_t last_number_ = 0;
+  std::uint64_t last_number_ = 0;  // numbers are never reused
   std::vector<std::uint64_t> stopped_by_;
   bool has_stopped_ = false;
 };

@@ -12,8 +12,6 @@ class Interpreter;
 
 Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments);
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments);
-// Tells the user if the arguments name a file or function of an earlier release.
-void note_moved_code(Interpreter& on, const Arguments& arguments);
 // As trigger_of(), but it also checks a line of an external program against the program's files.
 Result<Trigger> checked_trigger(Interpreter& on, const Arguments& arguments);
 

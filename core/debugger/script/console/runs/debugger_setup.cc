@@ -11,8 +11,10 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "debugger/source/former_names.h"
 #include "debugger/source/source_lookup.h"
 #include "script/console/debugger/line_trigger.h"
+#include "script/console/syntax/old_spellings.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
 
@@ -67,7 +69,7 @@ RecordedProbe probe_of(const Breakpoint& one, std::uint64_t hits) {
 struct SavedAnchor {
   std::string_view function;
   unsigned offset = 0;
-  std::string_view digest;  // empty in a run of 600dd7ff or before
+  std::string_view digest;  // empty in older runs
   bool has_outcome = false;
 };
 
@@ -114,7 +116,7 @@ Result<CurrentLine> current_line(std::string_view saved, const SavedAnchor& anch
   if (const auto start = debugger::find_former_phase(saved.substr(0, colon), function))
     return line_in_case(*start, anchor);
   const auto old_line = whole_number<int>(saved.substr(colon + 1)).value_or(0);
-  const auto old_file = debugger::find_place(saved.substr(0, colon));
+  const auto old_file = debugger::find_stored_place(saved.substr(0, colon));
   const debugger::SourceFunction* nearest = nullptr;
   const auto distance = [&](const debugger::SourceFunction& one) {
     return std::abs(static_cast<int>(one.first_line + offset) - old_line);
@@ -126,7 +128,7 @@ Result<CurrentLine> current_line(std::string_view saved, const SavedAnchor& anch
     if (nearest == nullptr || distance(one) < distance(*nearest)) nearest = &one;
   }
   const auto place = nearest != nullptr ? debugger::SourcePlace{old_file->file, nearest->first_line}
-                                        : debugger::find_place(function);
+                                        : debugger::find_stored_place(function);
   const debugger::SourceFunction* found = place ? place->file->function_at(place->line) : nullptr;
   if (found == nullptr)
     return fail(Errc::NotFound, text("this release has no function {}", excerpt(function)));
@@ -182,8 +184,9 @@ class SetupParser {
   // The text is only parsed, never executed, so a saved run cannot smuggle in a command.
   Result<Arguments> arguments_in(const RecordedProbe& probe, std::string_view name,
                                  std::string_view rest) const {
-    const auto command =
-        parse_command({.file = file_, .number = probe.line, .text = text("{} {}", name, rest)});
+    const auto command = parse_command({.file = file_,
+                                        .number = probe.line,
+                                        .text = in_current_spelling(text("{} {}", name, rest))});
     const Arguments* arguments = command ? arguments_of(command->body, name) : nullptr;
     if (arguments != nullptr) return *arguments;
     if (command) return damaged(probe, text("expected the arguments of `{}`", name));

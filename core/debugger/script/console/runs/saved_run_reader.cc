@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
+#include "script/console/syntax/old_spellings.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/source_location.h"
@@ -265,7 +266,8 @@ class RunReader {
   }
 
   Result<void> read_command() {
-    commands().push_back({.text = std::string(here().substr(2)), .actions = {}, .line = number_});
+    commands().push_back(
+        {.text = in_current_spelling(here().substr(2)), .actions = {}, .line = number_});
     return {};
   }
 

@@ -151,8 +151,6 @@ constexpr std::array kNumberTerms{
               }},
     NumberRow{"commit",
               [](const VolatileState& memory) { return number_of(memory.raft.log().committed()); }},
-    NumberRow{"consistent",
-              [](const VolatileState& memory) { return number_of(memory.consistent); }},
     NumberRow{"consistent_index",
               [](const VolatileState& memory) { return number_of(memory.consistent); }},
     NumberRow{"consistent_on_disk",
@@ -220,7 +218,7 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
   }
   if (name == "commit_on_disk" || (name == "consistent_on_disk" && !member.up()))
     return stored_index_term(name, member);
-  if (name == "bugs" || name == "quirks") return bugs_of(member);
+  if (name == "bugs") return bugs_of(member);
   if (name == "fsync_latency") {
     const Nanos slow = member.faults().fsync_latency;
     return number_of(slow == Nanos(0) ? world.config().settings.disk.fsync_latency : slow);

@@ -44,7 +44,6 @@ struct Cluster {
 
   server::ServerFlags flags = {};
   std::string program = {};  // command that starts an external node; empty = the built-in etcd
-  bool names_bug = false;    // --bug was typed as --quirk, its old spelling
   std::string without = {};  // the omitted safety rules, as typed
 
   friend bool operator==(const Cluster&, const Cluster&) = default;

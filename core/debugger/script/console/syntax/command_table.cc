@@ -46,9 +46,6 @@ const CommandRow* find_command(std::string_view name) {
   for (const CommandRow& row : command_table()) {
     if (row.name == name || (!row.alias.empty() && row.alias == name)) return &row;
   }
-  for (const CommandRow& row : legacy_command_table()) {
-    if (row.name == name) return &row;
-  }
   return nullptr;
 }
 

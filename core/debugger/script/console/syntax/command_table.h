@@ -50,7 +50,7 @@ struct FlagRow {
   // The usage keywords that the flag applies to. It is ignored with others, and with a flag listed as !--FLAG.
   std::string_view of = {};
   int place = 0;  // when formatted: -1 = before the arguments, 1 = after the other flags
-  std::string_view old_name = {};  // an undocumented spelling that earlier releases used
+  std::string_view old_name = {};  // what etcd called the flag before 3.6
   bool says_false = false;         // a boolean flag for which =false differs from omitting it
 
   bool is_switch() const { return value.empty() && choices.empty(); }
@@ -99,8 +99,6 @@ struct CommandRow {
 // All commands, ordered by group. It is defined in script/console/commands/table.cc, because the rows point to the
 // interpreter's functions, which this folder must not include.
 std::span<const CommandRow> command_table();
-// The spellings of earlier releases. They work, and are echoed as typed, but help and completion leave them out.
-std::span<const CommandRow> legacy_command_table();
 // Finds a command by name or alias. Returns null if there is none.
 const CommandRow* find_command(std::string_view name);
 

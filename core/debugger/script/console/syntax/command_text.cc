@@ -124,8 +124,8 @@ struct BodyText {
     std::string out = text("cluster {}", cluster.members);
     if (cluster.seed != 1) out += text(" --seed={}", cluster.seed);
     out += word_flag("as", cluster.version) + word_flag("preset", cluster.preset) +
-           word_flag(cluster.names_bug ? "quirk" : "bug", cluster.bugs) +
-           exact_flag_text(cluster.exact) + word_flag("without", cluster.without);
+           word_flag("bug", cluster.bugs) + exact_flag_text(cluster.exact) +
+           word_flag("without", cluster.without);
     if (external_node::is_go_raft(cluster.program)) {
       return text("{}{} {}", out, server::to_text(cluster.flags),
                   external_node::program_options(cluster.program, word_text));

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/matcher.h"
+#include "script/console/syntax/old_spellings.h"
 #include "script/console/syntax/txn_text.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
@@ -152,6 +153,29 @@ SourceLine ordered(const SourceLine& line) {
   return out;
 }
 
+Result<Command> parse_as_written(const SourceLine& line, const std::vector<SourceLine>& block) {
+  const SourceLine own = ordered(line);
+  Scanner scanner(own);
+  const auto head = parse_head(scanner);
+  if (!head) return fail(head.error());
+  auto captures = Matcher(scanner, *head->row).match();
+  if (!captures) return fail(captures.error());
+  if (!head->client.empty()) {
+    captures->insert(
+        captures->begin(),
+        Capture{.name = "--client", .text = head->client, .place = head->place, .expression = {}});
+  }
+  Arguments arguments(head->place, std::move(*captures), block);
+  if (names_etcdctl(line)) {
+    mark_as_etcdctl(*head->row, arguments);
+    // etcdctl gives a transaction no deadline. One that is typed without the prefix keeps its 5 s, even at the prompt.
+    if (head->row->name == "txn") arguments.set(kAsEtcdctl, "true");
+  }
+  auto body = body_of(*head->row, std::move(arguments));
+  if (!body) return fail(body.error());
+  return Command{.place = head->place, .body = std::move(*body)};
+}
+
 }  // namespace
 
 bool is_empty_line(const SourceLine& line) {
@@ -191,26 +215,17 @@ void BlockParser::take(SourceLine line) {
 }
 
 Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block) {
-  const SourceLine own = ordered(line);
-  Scanner scanner(own);
-  const auto head = parse_head(scanner);
-  if (!head) return fail(head.error());
-  auto captures = Matcher(scanner, *head->row).match();
-  if (!captures) return fail(captures.error());
-  if (!head->client.empty()) {
-    captures->insert(
-        captures->begin(),
-        Capture{.name = "--client", .text = head->client, .place = head->place, .expression = {}});
-  }
-  Arguments arguments(head->place, std::move(*captures), block);
-  if (names_etcdctl(line)) {
-    mark_as_etcdctl(*head->row, arguments);
-    // etcdctl gives a transaction no deadline. One that is typed without the prefix keeps its 5 s, even at the prompt.
-    if (head->row->name == "txn") arguments.set(kAsEtcdctl, "true");
-  }
-  auto body = body_of(*head->row, std::move(arguments));
-  if (!body) return fail(body.error());
-  return Command{.place = head->place, .body = std::move(*body)};
+  Result<Command> command = parse_as_written(line, block);
+  constexpr std::string_view kHint = "; a word was renamed, so write: ";
+  // The error of a command inside another has the hint already.
+  if (command || command.error().detail.find(kHint) != std::string::npos) return command;
+  if (const std::string current = in_current_spelling(line.text); current != line.text)
+    command.error().detail.append(kHint).append(trimmed(current));
+  return command;
+}
+
+bool is_valid_command(const SourceLine& line) {
+  return parse_as_written(line, {}).has_value();
 }
 
 Result<Command> parse_command_text(std::string_view file, std::string_view text) {

@@ -39,6 +39,8 @@ class BlockParser {
 
 // requires: !is_empty_line(line), and the block is complete or the file has ended
 Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block = {});
+// Whether parse_command() accepts the line without a block.
+bool is_valid_command(const SourceLine& line);
 // Parses a string that holds one command and its block, as buttons and labs supply.
 Result<Command> parse_command_text(std::string_view file, std::string_view text);
 

@@ -12,6 +12,7 @@ orrery_library(page_lab SOURCES
   ${lab}/faq.cc ${catalog}
   ${session}/add_ons.cc ${session}/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc
   ${lab}/scoring/goal_facts.cc ${session}/source_text.cc ${lab}/dead_end.cc ${lab}/fair_play.cc ${lab}/lab_heading.cc
+  ${lab}/lesson/attempt_recorder.cc ${lab}/lesson/lesson.cc ${lab}/lesson/lesson_questions.cc ${lab}/lesson/lesson_task.cc
   ${lab}/withheld_points.cc
   USES outcomes console fuzz)
 

@@ -1,7 +1,7 @@
 # The controller that both front ends share. It must stay free of Qt, because it is also compiled to WebAssembly.
 add_library(orrery_session STATIC
   armed_crash_offers.cc controller_attempt.cc play_pace.cc
-  panel_placement.cc
+  panel_placement.cc guide_controls.cc
   controller.cc controller_open.cc controller_runs.cc controller_time.cc lab.cc lab_player.cc lab_player_input.cc
   lab_player_record.cc lab_player_secrets.cc layouts.cc long_work.cc open_run.cc run_index.cc branch_violations.cc run_list.cc selection.cc
   status_text.cc violation_script.cc explainer.cc explainer_actions.cc explainer_words.cc main_event.cc side_by_side.cc

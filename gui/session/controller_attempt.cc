@@ -7,22 +7,14 @@
 namespace orrery::gui {
 
 struct Controller::SavePoint {
-  // Replaying a lab's record must not repeat what was taken back.
-  struct LabRecording {
-    course::LabRecord record;
-    CursorPosition noted;
-    bool has_operations = false;
-    course::Attempt earlier;
-    std::vector<std::string> repeated;
-  };
-
   RunId run = 0;
   course::FileSession session;
   std::vector<CursorPosition> undo_stack;
   std::optional<RunVersion> saved;
   std::string replacement;
   bool has_strayed = false;
-  std::optional<LabRecording> lab = {};
+  // Replaying a lab's record must not repeat what was taken back.
+  std::optional<course::AttemptRecorder> lab = {};
 };
 
 Controller::SavePoint Controller::save_point() const {
@@ -33,8 +25,7 @@ Controller::SavePoint Controller::save_point() const {
                 .saved = now.saved,
                 .replacement = now.replacement,
                 .has_strayed = now.has_strayed};
-  if (const Lesson* lab = now.lesson.get())
-    out.lab = {lab->record, lab->noted, lab->has_operations, lab->earlier, lab->repeated};
+  if (now.lesson) out.lab = now.lesson->engine.recorder();
   return out;
 }
 
@@ -70,13 +61,7 @@ void Controller::roll_back(SavePoint point) {
     document().undo_stack = std::move(point.undo_stack);
     document().saved = std::move(point.saved);
     document().replacement = std::move(point.replacement);
-    if (point.lab && lesson() != nullptr) {
-      lesson()->record = std::move(point.lab->record);
-      lesson()->noted = std::move(point.lab->noted);
-      lesson()->has_operations = point.lab->has_operations;
-      lesson()->earlier = std::move(point.lab->earlier);
-      lesson()->repeated = std::move(point.lab->repeated);
-    }
+    if (point.lab && lesson() != nullptr) lesson()->engine.recorder() = std::move(*point.lab);
     branched_ = false;
     is_another_run_ = true;
     moved(before);

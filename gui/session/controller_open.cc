@@ -108,33 +108,35 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   for (const course::Part& part : course->parts()) {
     lab->parts.push_back(part.name.empty() ? lab->name : part.name);
   }
-  auto lesson = std::make_unique<Lesson>(Lesson{.course = std::move(*course)});
-  lesson->record = std::move(*given);
-  lesson->course.set_look_up(work_.look_up());
-  lesson->course.grant_script(capabilities().for_opened_file());
+  course->set_look_up(work_.look_up());
+  course->grant_script(capabilities().for_opened_file());
   const bool is_script = lab->source.ends_with(".crank");
-  lesson->stepping = is_script ? Stepping::Script : stepping;
+  if (is_script) stepping = Stepping::Script;
   std::string error;
   // The lab that is open now may write the record that is read here.
   lab_player_.keep_record();
-  if (lesson->stepping == Stepping::Reader && lab_player_.keeps_records() && record_file.empty()) {
+  if (stepping == Stepping::Reader && lab_player_.keeps_records() && record_file.empty()) {
     std::string notice;
     auto record = course::LabRecord::open_default(lab->record_name(), notice);
-    if (record) lesson->record = std::move(*record);
+    if (record) *given = std::move(*record);
     error = record ? notice : record.error().detail;
   }
-  const auto begun = lesson->course.approach(0);
+  const auto begun = course->approach(0);
   if (!begun) return begun;
-  const std::string played = is_script ? start_own_cluster(lesson->course) : "";
-  lesson->record.begin(0, lesson->course.worlds(), lesson->course.edition());
-  lab->reading = lesson->course.parts().front().reading;
-  lab->layout = lesson->course.parts().front().layout;
-  lab->has_points = lesson->stepping == Stepping::Reader;
-  lab->done = course::parts_done(lesson->course, lesson->record);
+  const std::string played = is_script ? start_own_cluster(*course) : "";
+  lab->reading = course->parts().front().reading;
+  lab->layout = course->parts().front().layout;
+  lab->has_points = stepping == Stepping::Reader;
+  using Mode = course::Lesson::Mode;
+  auto lesson = std::make_unique<Lesson>(
+      Lesson{.engine = course::Lesson(std::move(*course), std::move(*given),
+                                      lab->has_points ? Mode::Student : Mode::Demonstration),
+             .stepping = stepping});
+  lab->done = lesson->engine.done();
   RunOrigin origin{
       .name = lab->number > 0 ? text("Lab {}: {}", lab->number, lab->name) : lab->title,
       .key = lab->source};
-  RunVersion version = version_of(lesson->course.session().interpreter());
+  RunVersion version = version_of(lesson->engine.lab().session().interpreter());
   begin({.origin = std::move(origin),
          .saved = std::move(version),
          .lesson = std::move(lesson),

@@ -20,30 +20,7 @@ namespace orrery::gui {
 // Who does a lab's tasks: the script, which plays its reference solution, or the student.
 enum class Stepping : std::uint8_t { Script, Reader };
 
-// The state of the student's task at the cursor.
-struct TaskState {
-  // Free: the task has nothing to check. Undone: its goal held at an earlier step but does not hold here.
-  enum class State : std::uint8_t { Free, Open, Done, Undone };
-
-  State state = State::Open;
-  CursorPosition done_at = {};  // where the goal last held; the branch is empty if it never did
-  bool is_left = false;         // the student has asked to skip it
-  std::string closing =
-      {};                 // the part's closing text if Done, else how to close the task, if known
-  std::size_t worth = 0;  // the points that skipping it costs
-  bool is_kept = false;   // an earlier attempt already earned the points
-  std::vector<course::GoalCondition> conditions = {};
-  std::string faulty_line = {};  // FILE:LINE, while the goal holds; empty if the part names none
-  // A button that does what `closing` advises. Its label is empty if there is none.
-  std::string advice_label = {};
-  std::string advice_command = {};
-  std::optional<CursorPosition> dead_end = {};  // set by a hint, until the cursor leaves this place
-
-  bool is_settled() const { return is_left || state == State::Free || state == State::Done; }
-  bool may_be_left() const { return is_settled() || is_kept; }
-
-  friend bool operator==(const TaskState&, const TaskState&) = default;
-};
+using course::TaskState;
 
 // A lab's state without its display texts, which each front end holds in its own string type.
 struct OpenLabState {
@@ -57,6 +34,7 @@ struct OpenLabState {
   std::optional<std::uint32_t> answer;  // the choice, from 1; 0 if the student did not guess
   std::string typed;                    // the answer to a question without choices
   std::size_t question_points = 0;
+  bool is_question_part_of_task = false;
   std::string malformed;  // why the last answer was not accepted; the question is still open
   std::vector<std::string> hints;    // those of the task that the student has asked for
   std::size_t hint_count = 0;        // all that the task has; 0 until the lab has given it
@@ -64,8 +42,10 @@ struct OpenLabState {
   std::string reading;
   std::string layout;             // the one that the part opens in; empty = any
   std::optional<TaskState> task;  // set during the student's turn
-  bool shows_way = false;         // the reference solution is playing
-  std::vector<bool> done;         // for each part, including earlier visits
+  bool has_solution = false;
+  bool is_part_over = false;  // Continue goes to the next part
+  bool shows_way = false;     // the reference solution is playing
+  std::vector<bool> done;     // for each part, including earlier visits
   // If not empty, the lab visits only these parts, in which the student is missing points.
   std::vector<std::size_t> missing;
   bool over = false;

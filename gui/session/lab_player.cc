@@ -4,44 +4,11 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "course/faulty_line.h"
-#include "course/lab_completion.h"
-#include "course/open_goal.h"
 #include "course/script_output_format.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 
 namespace orrery::gui {
-
-namespace {
-
-std::string joined_lines(const std::vector<std::string>& lines) {
-  std::string out;
-  for (const std::string& line : lines) out += (out.empty() ? "" : "\n") + line;
-  return out;
-}
-
-void explain_open_goal(course::LabProgress& course, const std::string& branch, TaskState& task) {
-  const course::OpenGoal goal =
-      task.done_at.branch.empty() ? course::examine_open_goal(course) : course::OpenGoal();
-  if (goal.held_at != 0) task.done_at = {.branch = branch, .position = goal.held_at};
-  if (task.done_at.branch.empty()) {
-    task.state = TaskState::State::Open;
-    task.closing = goal.is_pending ? "The result is on its way." : "";
-    if (!goal.is_pending) return;
-    task.advice_label = "Run until it arrives";
-    task.advice_command = text("continue steps {}",
-                               goal.due_at - course.session().interpreter().timeline().position());
-    return;
-  }
-  task.state = TaskState::State::Undone;
-  task.advice_label = text("Back to step {}", task.done_at.position);
-  task.closing =
-      text("The goal held at step {}. {}", task.done_at.position,
-           task.is_kept ? "You keep its points." : "Go back there to complete the task.");
-}
-
-}  // namespace
 
 LabState& LabPlayer::lab() const {
   return host_.document().lab;
@@ -60,21 +27,13 @@ bool LabPlayer::is_open() const {
 bool LabPlayer::continue_lab() {
   if (host_.is_busy() || !is_open() || lab().waits_for_answer() || lab().is_over()) return false;
   if (host_.policy_.confirms_skipping_task && lab().task && !lab().task->may_be_left()) {
-    lab().task->is_left = true;
+    engine().ask_to_skip_task();
+    show_task();
     host_.notify(Controller::Change::Lab);
     return true;
   }
-  const bool turns_page = lab().task || lesson().is_part_over;
-  if (!turns_page) {
-    // A question below the task may send the student back in time, and answering it must leave them there.
-    const bool is_exploring = lab().question && !lab().given.empty();
-    const CursorPosition left = host_.stand();
-    play_lab_until({});
-    if (is_exploring && lab().task && left.branch == host_.stand().branch &&
-        left.position < host_.position())
-      host_.jump(left.position);
-    return true;
-  }
+  if (!lab().task && !lab().is_part_over)
+    return engine().task() ? leave_question_for_task() : play_lab_until({});
   if (const auto next = lab().next_part()) return begin_part(*next, lab().missing);
   keep_record();
   lab().over = true;
@@ -83,8 +42,20 @@ bool LabPlayer::continue_lab() {
   return true;
 }
 
+// The student has been in control since the question was asked, and stays where the search for its answer has led.
+bool LabPlayer::leave_question_for_task() {
+  const Controller::Place before = host_.place();
+  host_.error_message_.clear();
+  lab().question.reset();
+  lab().answer.reset();
+  hand_over();
+  ++lab().text_counter;
+  host_.arrive(before);
+  return true;
+}
+
 bool LabPlayer::begin_part(std::size_t part, std::vector<std::size_t> missing) {
-  if (host_.is_busy() || !is_open() || part >= lesson().course.parts().size()) return false;
+  if (host_.is_busy() || !is_open() || part >= engine().lab().parts().size()) return false;
   keep_record();
   host_.explainer().close();
   lab().missing = std::move(missing);
@@ -121,12 +92,12 @@ bool LabPlayer::play_lab_until(std::optional<std::size_t> part) {
 
 // Returns false when the lab waits for the student.
 bool LabPlayer::play_next_scene() {
-  const auto scene = lesson().course.next_scene();
+  const auto scene = engine().next_scene();
   if (!scene) return stop_telling(scene.error());
   const bool goes_on = *scene ? show_scene(**scene) : turn_page();
   // A script that plays by itself ends with its last text, without one more Continue.
   const bool is_end =
-      lesson().plays_way && lab().is_last_part() && !lesson().course.has_next_scene();
+      engine().is_playing_rest() && lab().is_last_part() && !engine().lab().has_next_scene();
   if (is_end && lesson().stepping == Stepping::Script) lab().over = true;
   return goes_on && !lab().over;
 }
@@ -136,29 +107,33 @@ bool LabPlayer::stop_telling(const Error& why) {
   host_.error_message_ = why.detail;
   lab().narration_text = "The scenario stopped; the console shows the reason.";
   lab().over = lesson().stepping == Stepping::Script;
-  lesson().is_part_over = true;
+  lab().is_part_over = true;
   return false;
 }
 
 bool LabPlayer::show_scene(const course::LabScene& scene) {
-  if (const auto* ask = get_if<script::Ask>(&scene.outcome.demand)) {
-    put_question(*ask);
+  if (holds_alternative<script::Ask>(scene.outcome.demand)) {
+    put_question();
+    if (!lab().is_question_part_of_task) return false;
+    while (engine().lab().has_next_scene()) {
+      if (const auto next = engine().next_scene(); !next) return stop_telling(next.error());
+    }
+    engine().begin_turn();
+    show_task();
     return false;
   }
   if (holds_alternative<script::Say>(scene.command.body)) {
     lab().narration_text = trimmed(outcome_text(scene.outcome));
-    if (!lesson().plays_way) lesson().narration_lines.push_back(lab().narration_text);
+    if (!engine().is_playing_rest()) lesson().narration_lines.push_back(lab().narration_text);
     // The passage before a goal stays beside it, so pausing here would show it twice.
-    return lesson().stepping == Stepping::Reader && lesson().course.has_hints() &&
-           lesson().course.is_task_next();
+    return lesson().stepping == Stepping::Reader && engine().lab().has_hints() &&
+           engine().lab().is_task_next();
   }
-  if (script::arguments_of(scene.command.body, "task") != nullptr) {
+  if (script::arguments_of(scene.command.body, "task") != nullptr)
     lab().given = trimmed(task_given(scene.outcome));
-    offer_hints();
-  }
   if (course::is_declaration(scene.command.body)) return true;
   // The guide shows the task and the verdict, and the setup's commands can give an answer away.
-  const bool is_setup = lesson().stepping == Stepping::Reader && !lesson().plays_way;
+  const bool is_setup = lesson().stepping == Stepping::Reader && !engine().is_playing_rest();
   if (is_setup && course::is_command(scene.command.body, {"quietly", "task", "reveal"}))
     return true;
   if (hidden_faults().until == 0 && !course::is_silent(scene.command.body))
@@ -169,25 +144,19 @@ bool LabPlayer::show_scene(const course::LabScene& scene) {
 
 // After a part's introduction comes the student's turn or the reference solution, and then the next part.
 bool LabPlayer::turn_page() {
-  Lesson& at = lesson();
-  if (!at.plays_way && at.stepping == Stepping::Reader && !lab().given.empty()) {
-    hand_over();
-    return false;
-  }
-  if (!at.plays_way) {
-    at.plays_way = true;
-    at.course.begin_way(at.course.parts()[lab().at].behind);
-    return true;
+  if (!engine().is_playing_rest()) {
+    const bool is_turn = lesson().stepping == Stepping::Reader && !lab().given.empty();
+    is_turn ? hand_over() : engine().play_rest();
+    return !is_turn;
   }
   if (lab().shows_way) {
     lab().narration_text =
         "That was one possible solution. Start the part again to do it yourself.";
   }
-  if (course::is_part_done(at.course.parts()[lab().at], at.attempts_at(lab().at)))
-    lab().done[lab().at] = true;
+  lab().done = engine().done();
   // The verdict on an answer belongs beside the cluster that it is about.
-  if (lab().shows_way || at.owes_verdict || host_.policy_.pauses_after_taskless_part) {
-    at.is_part_over = true;
+  if (lab().shows_way || lesson().owes_verdict || host_.policy_.pauses_after_taskless_part) {
+    lab().is_part_over = true;
     return false;
   }
   if (!lab().is_last_part()) return enter_part(lab().at + 1);
@@ -196,7 +165,7 @@ bool LabPlayer::turn_page() {
 }
 
 bool LabPlayer::enter_part(std::size_t part) {
-  const auto there = lesson().course.approach(part);
+  const auto there = engine().begin_part(part);
   if (!there) return stop_telling(there.error());
   lab().at = part;
   lab().task.reset();
@@ -204,43 +173,41 @@ bool LabPlayer::enter_part(std::size_t part) {
   lab().over = false;
   lab().narration_text.clear();
   lab().given.clear();
+  lab().is_question_part_of_task = false;
   lab().hints.clear();
   lab().hint_count = 0;
   lab().earlier.clear();
-  lab().reading = lesson().course.parts()[part].reading;
-  lab().layout = lesson().course.parts()[part].layout;
-  lesson().plays_way = false;
-  lesson().is_part_over = false;
-  lesson().has_operations = false;
-  lesson().has_answered = false;
-  lesson().was_shown = false;
+  lab().reading = engine().lab().parts()[part].reading;
+  lab().layout = engine().lab().parts()[part].layout;
+  lab().is_part_over = false;
   lesson().narration_lines.clear();
-  lesson().earlier = {};
-  lesson().questions.clear();
-  lesson().repeated.clear();
-  lesson().record.begin(part, lesson().course.worlds(), lesson().course.edition());
   return true;
 }
 
 // -- the student's turn
 
 void LabPlayer::hand_over() {
-  lab().task = TaskState{.is_kept = lab().done[lab().at]};
-  const bool costs = lab().has_points && !lab().task->is_kept;
-  if (costs) lab().task->worth = course::task_worth(lesson().course);
-  lab().task->conditions = lesson().course.checklist();
+  engine().begin_turn();
+  lab().task = engine().task();
+  lab().has_solution = engine().part().task.has_solution;
+  show_task();
   // A lab without hints was written to be read whole during its task.
   lab().earlier =
-      lesson().course.has_hints() ? lesson().narration_lines : std::vector<std::string>();
+      engine().lab().has_hints() ? lesson().narration_lines : std::vector<std::string>();
   lab().narration_text =
-      lab().earlier.empty() ? joined_lines(lesson().narration_lines) : lab().earlier.back();
+      lab().earlier.empty() ? joined(lesson().narration_lines, "\n") : lab().earlier.back();
   if (!lab().earlier.empty()) lab().earlier.pop_back();
   lab().shows_way = false;
-  lesson().plays_way = false;
-  lesson().is_part_over = false;
-  lesson().noted = host_.stand();
+  lab().is_part_over = false;
   host_.left_.reset();
   check_task_later();
+}
+
+void LabPlayer::show_task() {
+  if (lab().task) lab().task = engine().task();
+  lab().hints = engine().open_hints();
+  lab().hint_count = engine().hint_count();
+  lab().done = engine().done();
 }
 
 bool LabPlayer::begin_task_again() {
@@ -248,11 +215,9 @@ bool LabPlayer::begin_task_again() {
   const Controller::Place before = host_.place();
   host_.error_message_.clear();
   host_.explainer().close();
-  note_place();
-  lesson().record.add("again");
   host_.keep_lab_work(host_.session());
   host_.is_another_run_ = true;
-  lesson().course.again();
+  engine().again();
   hand_over();
   lab().question.reset();
   lab().answer.reset();
@@ -263,15 +228,12 @@ bool LabPlayer::begin_task_again() {
 
 bool LabPlayer::show_way() {
   if (host_.is_busy() || !lab().task) return false;
-  if (!lesson().course.parts()[lab().at].has_way)
-    return host_.refuse("This part of the lab has no solution to show.");
-  note_place();
-  lesson().record.add("show me");
+  if (const auto given_up = engine().give_up(); !given_up)
+    return host_.refuse(given_up.error().detail);
+  keep_record();
   host_.keep_lab_work(host_.session());
   host_.runs_.forget_saved();
-  lesson().course.begin_way(lesson().course.parts()[lab().at].behind);
-  lesson().plays_way = true;
-  lesson().was_shown = true;
+  engine().play_rest();
   lab().task.reset();
   lab().shows_way = true;
   lab().narration_text.clear();
@@ -313,44 +275,12 @@ void LabPlayer::check_task_later() {
 }
 
 void LabPlayer::check_task() {
-  if (!lab().task || lab().task->dead_end == host_.stand()) return;
-  TaskState now = *lab().task;
-  now.dead_end.reset();
-  now.advice_label.clear();
-  now.advice_command.clear();
-  course::LabProgress& course = lesson().course;
-  const course::Part& part = course.parts()[lab().at];
-  if (part.goals.empty() && part.trials.empty() && !part.asks) {
-    now.state = TaskState::State::Free;
-  } else if (course.is_reached()) {
-    now.state = TaskState::State::Done;
-    now.done_at = host_.stand();
-    now.is_left = false;
-    now.closing = joined_lines(course.closing_text());
-  } else {
-    explain_open_goal(course, host_.stand().branch, now);
-  }
-  now.conditions = course.checklist();
-  const bool shows_line = now.state == TaskState::State::Done && !part.faulty_line.empty();
-  now.faulty_line = shows_line ? course::find_faulty_line(lesson().course.session().interpreter(),
-                                                          part.faulty_line)
-                                     .value_or("")
-                               : "";
-  const TaskState before = std::exchange(*lab().task, now);
-  note_done();
-  if (now.state == TaskState::State::Done && before.state != now.state) keep_record();
+  if (!lab().task) return;
+  const TaskState before = *lab().task;
+  engine().check_task();
+  show_task();
+  if (lab().task->is_complete() && !before.is_complete()) keep_record();
   if (before != *lab().task) host_.notify(Controller::Change::Lab);
-  // A student who goes on from a dead end is most likely still in it.
-  if (before.dead_end && host_.timeline().at_tip()) check_hints();
-}
-
-// A completed task stays completed, whatever the student tries afterward.
-void LabPlayer::note_done() {
-  const bool counts = lab().task->is_settled() && !lab().task->is_left;
-  if (!counts || !lesson().has_acts() || lesson().was_shown) return;
-  if (lab().task->state == TaskState::State::Done) lesson().record.reach();
-  lab().done[lab().at] = true;
-  lab().task->is_kept = true;
 }
 
 }  // namespace orrery::gui

@@ -1,4 +1,4 @@
-// LabPlayer plays the lab or script of the current run: its narration, questions and tasks, and the student's record.
+// LabPlayer shows the lab or script of the current run page by page. course::Lesson has the rules and the record.
 // The lab's state belongs to the run's document, so that it survives a switch to another run.
 //
 // in: lab_player.cc (parts and tasks), lab_player_input.cc (answers and hints), lab_player_record.cc (the record) and
@@ -46,6 +46,8 @@ class LabPlayer {
   // Takes in work that the student has done elsewhere, without moving them.
   void add_record(const course::LabRecord& other);
   LabBookmark bookmark() const;
+  // Adds the lab's record to a file that the student hands in.
+  Result<void> hand_in(const std::string& file);
   // Grades the record, which takes as long as replaying it.
   Result<course::Grade> grade_lab();
   // Replays the recorded attempt at a part and goes to `step`, or to its end if that is 0.
@@ -89,8 +91,10 @@ class LabPlayer {
   LabState& lab() const;
   // requires: is_open()
   Lesson& lesson() const;
+  course::Lesson& engine() const { return lesson().engine; }
 
   // -- lab_player.cc
+  bool leave_question_for_task();
   bool play_lab_until(std::optional<std::size_t> part);
   bool play_next_scene();
   bool stop_telling(const Error& why);
@@ -98,23 +102,17 @@ class LabPlayer {
   bool turn_page();
   bool enter_part(std::size_t part);
   void hand_over();
+  void show_task();
   void check_task();
-  void note_done();
 
   // -- lab_player_input.cc
-  bool take_answer(std::string description);
-  void put_question(const script::Ask& ask);
-  void repeat_first_answer();
-  void set_answer(const std::string& description);
-  void note_answer(const std::string& description);
-  void offer_hints();
-  void check_hints();
+  void put_question();
+  void show_answer();
+  bool take_answer(std::string_view words);
+  void follow_answer();
 
   // -- lab_player_record.cc
-  void note_pending();
   void take_grade(const course::Grade& grade);
-  void note_place();
-  void note_operation(const script::Command& command);
 
   Controller& host_;
   bool keeps_records_ = false;

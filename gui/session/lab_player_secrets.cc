@@ -25,23 +25,23 @@ void keep_allowed(std::vector<scene::Choice>& rows, const course::LabProgress& c
 }  // namespace
 
 std::optional<course::LabInitialView> LabPlayer::focus() const {
-  return is_open() ? lesson().course.parts()[lab().at].focus : std::nullopt;
+  return is_open() ? engine().part().focus : std::nullopt;
 }
 
 bool LabPlayer::hides_commit() const {
-  const auto shown = focus();
-  return shown && shown->hides_commit && lab().given.empty() && !lesson().has_answered;
+  return is_open() && engine().hides_commit();
 }
 
 scene::HiddenFaults LabPlayer::hidden_faults() const {
   const auto shown = focus();
-  if (!shown || !shown->hides_faults || !lab().keeps_secret() || lesson().plays_way) return {};
-  const sim::Timeline& setup = lesson().course.setup();
+  if (!shown || !shown->hides_faults || !lab().keeps_secret() || engine().is_playing_rest())
+    return {};
+  const sim::Timeline& setup = engine().lab().setup();
   return {.until = setup.position(), .lasting = sim::lasting_faults(setup.world())};
 }
 
 void LabPlayer::remove_forbidden(std::vector<scene::Choice>& rows) const {
-  if (lab().task) keep_allowed(rows, lesson().course);
+  if (is_open() && engine().task()) keep_allowed(rows, engine().lab());
 }
 
 }  // namespace orrery::gui

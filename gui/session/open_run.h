@@ -94,7 +94,7 @@ struct RunDocument {
   bool shows_scenario = false;
   bool has_strayed = false;  // the student has added steps since the lab's last narration
 
-  course::FileSession& session() const { return lesson ? lesson->course.session() : *run; }
+  course::FileSession& session() const { return lesson ? lesson->engine.lab().session() : *run; }
 };
 
 }  // namespace orrery::gui

@@ -22,7 +22,8 @@ bool is_large(const sim::World& world) {
 
 // `run` is the document's, or the one that a command has just replaced in it.
 bool has_edits(const RunDocument& one, const script::Interpreter& run) {
-  if (one.lab.has_points && one.lab.task && !one.lesson->record.file().empty()) return false;
+  if (one.lab.has_points && one.lab.task && !one.lesson->engine.record().file().empty())
+    return false;
   if (!one.saved) return true;
   // In a lab, steps of the default schedule are not unsaved work, because the lab would make them again.
   return one.lab.is_open() ? has_own_work(run, *one.saved) : version_of(run) != *one.saved;
@@ -130,7 +131,7 @@ void RunList::open(RunDocument next) {
   // Two open labs could overwrite each other's record, so the earlier one stays as a plain run.
   for (RunDocument& one : documents_) {
     if (!one.lab.has_points || !next.lab.has_points) continue;
-    one.run = detached(one.lesson->course.session());
+    one.run = detached(one.lesson->engine.lab().session());
     one.lesson.reset();
     one.lab = {};
     one.origin.key.clear();

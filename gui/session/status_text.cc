@@ -93,7 +93,7 @@ const sim::Branch& branch_of(const sim::Timeline& timeline) {
 }
 
 CursorPosition stand_of(const sim::Timeline& timeline) {
-  return {.branch = branch_of(timeline).name, .position = timeline.position()};
+  return course::cursor_of(timeline);
 }
 
 // A timeline exposes only the world at its cursor, so seek on a copy, which is cheap.

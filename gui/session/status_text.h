@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "course/lesson/task_state.h"
 #include "explain/narration/branch_summary.h"
 #include "explain/narration/evidence.h"
 #include "script/console/command_outcome.h"
@@ -15,12 +16,7 @@ namespace orrery::gui {
 
 // -- the cursor
 
-struct CursorPosition {
-  std::string branch;
-  std::size_t position = 0;
-
-  friend bool operator==(const CursorPosition&, const CursorPosition&) = default;
-};
+using CursorPosition = course::RunPlace;
 
 // The branch that the cursor is on.
 const sim::Branch& branch_of(const sim::Timeline& timeline);

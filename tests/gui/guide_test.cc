@@ -207,9 +207,9 @@ TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {
   EXPECT_EQ(guide.continue_button()->text(), u"Task not complete yet"_s);
   EXPECT_EQ(guide.task()->closing(), QString());
   student.put(u"b 2"_s);
-  EXPECT_EQ(guide.goal()->state(), u"Done: this is what the task asks for."_s);
+  EXPECT_EQ(guide.goal()->state(), u"Task complete."_s);
   EXPECT_EQ(guide.task()->closing(), u"Every member has it."_s) << "as to who was shown it";
-  EXPECT_EQ(guide.continue_button()->text(), u"Continue"_s);
+  EXPECT_EQ(guide.continue_button()->text(), u"Continue to part 2"_s);
 
   const std::size_t done_at = student.session().position();
   student.press(Qt::Key_F10, Qt::ControlModifier);
@@ -254,7 +254,7 @@ TEST(GuideOfALab, AnOperationRevealsTheAnswerToTheQuestionBeforeIt) {
   student.put(u"c 3"_s);
   EXPECT_EQ(student.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(&guide.verdict()));
-  EXPECT_TRUE(guide.verdict().text().startsWith(u"Incorrect. You chose B, but the answer is A"_s))
+  EXPECT_TRUE(guide.verdict().text().startsWith(u"Incorrect. The answer is: "_s))
       << guide.verdict().text().toStdString();
 }
 

@@ -177,7 +177,7 @@ TEST_F(LabPoints, ACompletedTaskKeepsItsMarkAndPointsAfterARestart) {
   begin_again();
   EXPECT_TRUE(lab().done[0]);
   go_to_task(1);
-  EXPECT_EQ(driver().window().guide().continue_button()->text(), u"Go on to part 2"_s);
+  EXPECT_EQ(driver().window().guide().continue_button()->text(), u"Continue to part 2"_s);
   EXPECT_EQ(grade_by_terminal().points(), points);
 }
 
@@ -199,7 +199,7 @@ TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
 TEST_F(LabPoints, TheButtonThatRevealsAnAnswerShowsItsCostAndSkipsTheQuestion) {
   while (!lab().waits_for_answer()) driver().press(Qt::Key_Return, Qt::ControlModifier);
   QuestionCard* question = driver().window().guide().question();
-  EXPECT_EQ(question->skip()->text(), u"Skip the question (costs 1 point)"_s);
+  EXPECT_EQ(question->skip()->text(), u"Skip the prediction (costs 1 point)"_s);
   driver().window().guide().proof().finish();
   driver().click(question->skip());
   EXPECT_FALSE(lab().waits_for_answer());

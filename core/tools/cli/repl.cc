@@ -344,8 +344,9 @@ Result<std::string> Repl::answer_of(const script::SourceLine& line) {
 Result<std::string> Repl::output_of(const script::ShellCommand& one) {
   const auto command = one.line ? parsed(one) : std::nullopt;
   if (command && !*command) return fail(command->error());
-  const auto allowed = command && gate_ ? gate_(**command) : Result<void>();
+  const auto allowed = command && gate_ ? gate_(**command) : Gate::Execute;
   if (!allowed) return fail(allowed.error());
+  if (*allowed == Gate::Handled) return std::string();
   const auto unsent = command ? outcome_if_unsent(one) : echo_of(one);
   script::Outcome outcome = redirected(unsent ? *unsent : execute(**command), one);
   if (!unsent) print_executed(**command);
@@ -383,7 +384,13 @@ bool Repl::take_command(const script::ShellCommand& command) {
     status_ = stopped(own->error());
     return true;
   }
-  if (const auto allowed = gate_ ? gate_(**own) : Result<void>(); !allowed) {
+  const auto allowed = gate_ ? gate_(**own) : Gate::Execute;
+  if (allowed == Gate::Handled) {
+    status_ = kHolds;
+    exit_status_ = 0;
+    return true;
+  }
+  if (!allowed) {
     status_ = stopped(
         script::fail_at((*own)->place, allowed.error().detail, allowed.error().code).value());
     return true;

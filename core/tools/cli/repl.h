@@ -35,8 +35,9 @@ class Repl {
   void set_guide(std::function<int(script::Guidance)> guide,
                  std::function<void(const script::Command&)> after);
 
-  // Sets a check of each typed command. One that it refuses is neither executed nor passed to `after`.
-  void set_gate(std::function<Result<void>(const script::Command&)> gate) {
+  // Sets a check of each typed command. One that it refuses or handles is neither executed nor passed to `after`.
+  enum class Gate : std::uint8_t { Execute, Handled };
+  void set_gate(std::function<Result<Gate>(const script::Command&)> gate) {
     gate_ = std::move(gate);
   }
 
@@ -95,7 +96,7 @@ class Repl {
   course::OutputFormat style_;
   std::function<int(script::Guidance)> guide_;
   std::function<void(const script::Command&)> after_;
-  std::function<Result<void>(const script::Command&)> gate_;
+  std::function<Result<Gate>(const script::Command&)> gate_;
   std::uint32_t number_ = 0;
   int status_ = 0;
   bool is_left_ = false;

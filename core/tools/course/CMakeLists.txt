@@ -8,4 +8,5 @@ orrery_library(course
     question_scores.cc lab_completion.cc task_starts.cc open_goal.cc
     scoring/goal_facts.cc dead_end.cc fair_play.cc lab_heading.cc
     withheld_points.cc record_combining.cc
+    lesson/attempt_recorder.cc lesson/lesson.cc lesson/lesson_questions.cc lesson/lesson_task.cc
   USES file_session bug_catalog)

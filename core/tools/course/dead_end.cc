@@ -20,7 +20,7 @@ std::vector<script::Command> solution_of(const LabProgress& course) {
   const Part& part = course.parts()[course.part()];
   const auto commands = commands_of(course.whole_script());
   std::vector<script::Command> out;
-  for (std::size_t at = part.turn; at < part.end; ++at) {
+  for (std::size_t at = part.lines.turn; at < part.lines.end; ++at) {
     const script::CommandBody body = without_quietly(commands[at]->body);
     const bool is_text =
         holds_alternative<script::Say>(body) || holds_alternative<script::Ask>(body);
@@ -69,7 +69,7 @@ std::optional<DeadEnd> find_dead_end(LabProgress& course) {
   const script::Interpreter& run = course.session().interpreter();
   const std::vector<script::Command> solution = solution_of(course);
   // A copy of the run shares its external nodes, which playing would advance.
-  if (solution.empty() || course.parts()[course.part()].goals.empty() ||
+  if (solution.empty() || course.parts()[course.part()].task.goals().empty() ||
       !run.world().config().program.empty())
     return std::nullopt;
   if (works_from(course, run.timeline().position(), solution)) return std::nullopt;

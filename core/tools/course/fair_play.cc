@@ -18,9 +18,9 @@ script::CommandBody innermost(const script::CommandBody& body) {
 bool teaches(const LabProgress& course, std::string_view search) {
   const Part& part = course.parts()[course.part()];
   const auto commands = commands_of(course.whole_script());
-  for (std::size_t at = part.first; at < part.end; ++at) {
+  for (std::size_t at = part.lines.first; at < part.lines.end; ++at) {
     const script::CommandBody& body = commands[at]->body;
-    if (at >= part.turn && is_command(innermost(body), {search})) return true;
+    if (at >= part.lines.turn && is_command(innermost(body), {search})) return true;
     if (script::to_text(body).find(text("`{}", search)) != std::string::npos) return true;
   }
   return false;

@@ -47,7 +47,7 @@ struct Done {
 
 void look_whether_done(LabProgress& course, bool is_end, std::optional<Done>& best) {
   // The student's invariants are evaluated only at the end, because trying them is slow.
-  const bool is_later = !course.parts()[course.part()].trials.empty() && !is_end;
+  const bool is_later = course.parts()[course.part()].task.is<InvariantTask>() && !is_end;
   const bool is_perfect = best && best->over.empty();
   if (is_later || is_perfect || !course.is_reached()) return;
   Done now{.over = course.over_limits(),
@@ -100,7 +100,7 @@ void grade_goals(LabProgress& course, std::size_t from, const RequiredConditions
 }
 
 void grade_limits(const LabProgress& course, const std::optional<Done>& done, PartGrade& out) {
-  const std::size_t limits = course.parts()[course.part()].limits.size();
+  const std::size_t limits = course.parts()[course.part()].task.limits.size();
   out.max_points += limits;
   if (limits == 0) return;
   if (!done) {
@@ -192,7 +192,7 @@ Result<PartGrade> grade_task(LabProgress& course, std::size_t from,
   grade_goals(course, from, conditions, done.has_value(), out);
   grade_limits(course, done, out);
   if (const auto tried = grade_trials(course, out); !tried) return fail(tried.error());
-  weigh(out, course.parts()[course.part()].points);
+  weigh(out, course.parts()[course.part()].task.points);
   return out;
 }
 
@@ -225,10 +225,10 @@ Result<ReplayedTask> replay_task(LabProgress& course,
     has_acted = !starts_over(one) && (has_acted || !is_command(one.body, {"answer", "hint"}));
     alone = play_again(course, {one}, [&] { return ++looks <= kMaxProgressCallbacks; }) && alone;
     if (looks > kMaxProgressCallbacks) {
-      out.at_end.max_points = conditions.open.size() + part.limits.size();
+      out.at_end.max_points = conditions.open.size() + part.task.limits.size();
       out.at_end.lost.push_back(
           {"Stopped: replaying this part's commands exceeded the grader's time limit.", 0});
-      weigh(out.at_end, part.points);
+      weigh(out.at_end, part.task.points);
       return out;
     }
     look_whether_done(course, &one == &commands.back(), done);
@@ -467,14 +467,16 @@ bool play_again(LabProgress& course, const std::vector<script::Command>& command
 
 std::size_t task_worth(LabProgress& course) {
   const Part& part = course.parts()[course.part()];
-  if (part.points > 0) return part.points;
-  const auto bad = std::ranges::count_if(part.trials, &KeyTrial::is_bad);
-  return conditions_of(course).open.size() + part.limits.size() + static_cast<std::size_t>(bad);
+  if (part.task.points > 0) return part.task.points;
+  const auto bad = std::ranges::count_if(part.task.trials(), &KeyTrial::is_bad);
+  return conditions_of(course).open.size() + part.task.limits.size() +
+         static_cast<std::size_t>(bad);
 }
 
 std::size_t question_worth(const Part& part, std::size_t question, std::size_t default_points) {
-  const bool is_set = question < part.question_points.size() && part.question_points[question] > 0;
-  return is_set ? part.question_points[question] : default_points;
+  const bool is_set =
+      question < part.questions.points.size() && part.questions.points[question] > 0;
+  return is_set ? part.questions.points[question] : default_points;
 }
 
 Result<Grade> grade_edition(TaskStarts starts, const LabRecord& record) {

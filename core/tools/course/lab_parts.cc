@@ -23,7 +23,7 @@ std::vector<Part> marked_parts(const script::Script& script) {
     for (const std::string& comment : block.comments) {
       const auto heading =
           comment.starts_with("# Part ") ? lab_heading(comment, "# ") : std::nullopt;
-      if (heading && heading->number == out.size() + 1) out.emplace_back().first = position;
+      if (heading && heading->number == out.size() + 1) out.emplace_back().lines.first = position;
     }
     position += block.commands.size();
   }
@@ -52,33 +52,34 @@ LabInitialView focus_of(const script::Arguments& arguments) {
 
 // Finds where the student takes control and where the reference solution ends.
 void find_turn(Part& part, const std::vector<const script::Command*>& commands) {
-  const bool has_world =
-      part.first < part.behind && holds_alternative<script::Cluster>(commands[part.first]->body);
-  part.turn = part.first + (has_world ? 1 : 0);
-  part.end = part.behind;
+  const bool has_world = part.lines.first < part.lines.behind &&
+                         holds_alternative<script::Cluster>(commands[part.lines.first]->body);
+  part.lines.turn = part.lines.first + (has_world ? 1 : 0);
+  part.lines.end = part.lines.behind;
   bool has_task = false;
-  for (std::size_t at = part.first; at < part.behind; ++at) {
+  for (std::size_t at = part.lines.first; at < part.lines.behind; ++at) {
     const script::CommandBody& body = commands[at]->body;
     const bool belongs_to_task =
         asks(body) || is_command(body, {"limit", "hint", "points", "forbid", "reading", "layout"});
-    if (has_task && at == part.turn && belongs_to_task) {
-      part.turn = at + 1;
-      part.asks = part.asks || asks(body);
+    if (has_task && at == part.lines.turn && belongs_to_task) {
+      part.lines.turn = at + 1;
+      part.questions.has_one_below_task = part.questions.has_one_below_task || asks(body);
       if (const script::Arguments* limit = script::arguments_of(body, "limit")) {
-        part.limits.push_back({.what = limit->text("NAME"), .maximum = limit->count("COUNT", 0)});
+        part.task.limits.push_back(
+            {.what = limit->text("NAME"), .maximum = limit->count("COUNT", 0)});
       }
     }
     // Where nothing is to be done, it is over when the world has shown the answer.
     const bool is_shown = !has_task && is_command(body, {"reveal"});
     const bool is_task = is_command(body, {"task"});
-    if (is_task || is_shown) part.turn = at + 1;
+    if (is_task || is_shown) part.lines.turn = at + 1;
     has_task = has_task || is_task;
-    if (is_command(body, {"goal", "aim"})) part.end = at + 1;
+    if (is_command(body, {"goal", "aim"})) part.lines.end = at + 1;
   }
-  part.has_task = has_task;
-  part.has_way = std::any_of(
-      commands.begin() + static_cast<std::ptrdiff_t>(part.turn),
-      commands.begin() + static_cast<std::ptrdiff_t>(part.end),
+  part.task.is_stated = has_task;
+  part.task.has_solution = std::any_of(
+      commands.begin() + static_cast<std::ptrdiff_t>(part.lines.turn),
+      commands.begin() + static_cast<std::ptrdiff_t>(part.lines.end),
       [](const script::Command* one) { return !is_command(one->body, {"aim", "faulty-line"}); });
 }
 
@@ -86,38 +87,48 @@ void take_declaration(const script::PlainCommand& command, Part& part) {
   const std::string_view name = command.row->name;
   const script::Arguments& arguments = command.arguments;
   const std::string declaration_text = arguments.text("TEXT");
-  if (name == "goal" || name == "aim") {
-    part.goals.push_back(arguments.expression("CONDITION"));
-    part.goal_names.push_back(declaration_text);
-  }
-  if (name == "hint" && !declaration_text.empty()) part.hints.push_back(declaration_text);
+  if (name == "hint" && !declaration_text.empty()) part.task.hints.push_back(declaration_text);
   if (name == "focus") part.focus = focus_of(arguments);
   if (name == "layout") part.layout = arguments.captures().front().name;
   if (name == "reading") part.reading = declaration_text;
-  if (name == "faulty-line") part.faulty_line = arguments.text("PLACE");
+  if (name == "faulty-line") part.task.faulty_line = arguments.text("PLACE");
   if (name != "forbid") return;
   for (std::string& one : script::forbidden_in(declaration_text))
-    part.forbidden.push_back(std::move(one));
+    part.task.forbidden.push_back(std::move(one));
 }
 
 void take_declarations(Part& part, const std::vector<const script::Command*>& commands) {
   bool is_below_question = false;
-  part.first_question = part.behind;
-  for (std::size_t at = part.first; at < part.behind; ++at) {
+  PartQuestions& questions = part.questions;
+  questions.first = part.lines.behind;
+  for (std::size_t at = part.lines.first; at < part.lines.behind; ++at) {
     const script::CommandBody& body = commands[at]->body;
-    if (asks(body)) part.first_question = std::min(part.first_question, at);
-    if (asks(body)) part.question_points.push_back(0);
+    if (asks(body)) {
+      questions.first = std::min(questions.first, at);
+      questions.before_turn += at < part.lines.turn ? 1 : 0;
+      questions.points.push_back(0);
+    }
     if (asks(body) || is_command(body, {"task"})) is_below_question = asks(body);
     if (const script::Arguments* points = script::arguments_of(body, "points")) {
-      (is_below_question ? part.question_points.back() : part.points) =
+      (is_below_question ? questions.points.back() : part.task.points) =
           static_cast<std::size_t>(points->count("COUNT", 0));
     }
     if (const auto* plain = get_if<script::PlainCommand>(&body)) take_declaration(*plain, part);
   }
-  // A task that is only a question has nothing else to earn its points.
-  if (part.asks && part.goals.empty() && part.points > 0 && part.question_points.back() == 0) {
-    part.question_points.back() = std::exchange(part.points, 0);
+}
+
+TaskKind kind_of_task(const Part& part, const std::vector<const script::Command*>& commands,
+                      std::vector<KeyTrial> trials) {
+  std::vector<TaskGoal> goals;
+  for (std::size_t at = part.lines.first; at < part.lines.behind; ++at) {
+    if (!is_command(commands[at]->body, {"goal", "aim"})) continue;
+    const script::Arguments& arguments = get<script::PlainCommand>(commands[at]->body).arguments;
+    goals.push_back({arguments.expression("CONDITION"), arguments.text("TEXT")});
   }
+  if (!trials.empty()) return InvariantTask{std::move(trials), std::move(goals)};
+  if (!goals.empty()) return GoalTask{std::move(goals)};
+  if (part.questions.has_one_below_task) return QuestionTask{};
+  return UncheckedTask{};
 }
 
 // Removes emphasis markers, except between backticks, where text must be typed as it is.
@@ -141,18 +152,32 @@ void add_text(std::string_view line, std::vector<std::string>& paragraphs) {
 
 }  // namespace
 
+std::span<const TaskGoal> PartTask::goals() const {
+  if (const auto* task = std::get_if<GoalTask>(&kind)) return task->goals;
+  if (const auto* task = std::get_if<InvariantTask>(&kind)) return task->goals;
+  return {};
+}
+
+std::span<const KeyTrial> PartTask::trials() const {
+  if (const auto* task = std::get_if<InvariantTask>(&kind)) return task->trials;
+  return {};
+}
+
 Result<std::vector<Part>> parts_of(const script::Script& script, const std::string& folder) {
   std::vector<Part> parts = marked_parts(script);
   const auto commands = commands_of(script);
   for (std::size_t i = 0; i < parts.size(); ++i) {
     Part& part = parts[i];
-    part.behind = i + 1 < parts.size() ? parts[i + 1].first : commands.size();
+    part.lines.behind = i + 1 < parts.size() ? parts[i + 1].lines.first : commands.size();
     if (i > 0) part.layout = parts[i - 1].layout;
     find_turn(part, commands);
     take_declarations(part, commands);
     auto trials = trials_of(folder, i);
     if (!trials) return fail(trials.error());
-    part.trials = std::move(*trials);
+    part.task.kind = kind_of_task(part, commands, std::move(*trials));
+    // A task that is only a question has nothing else to earn its points.
+    if (part.task.is<QuestionTask>() && part.questions.points.back() == 0)
+      part.questions.points.back() = std::exchange(part.task.points, 0);
   }
   return parts;
 }

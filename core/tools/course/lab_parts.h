@@ -8,7 +8,9 @@
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "course/lab_initial_view.h"
@@ -20,30 +22,69 @@
 
 namespace orrery::course {
 
+// Where a part is in the lab's script, as indexes of commands.
+struct PartLines {
+  std::size_t first = 0;
+  std::size_t turn = 0;    // the student takes control before this command
+  std::size_t end = 0;     // the reference solution ends before this command
+  std::size_t behind = 0;  // the first command of the next part
+};
+
+struct PartQuestions {
+  std::size_t first = 0;        // the index of the first one's command, or else PartLines::behind
+  std::size_t before_turn = 0;  // how many are asked before the student takes control
+  std::vector<std::size_t> points = {};  // one for each question; 0 = the question's own
+  bool has_one_below_task = false;       // the student answers it while in control
+};
+
+struct TaskGoal {
+  script::Expression condition;
+  std::string name = {};  // empty = it has no text
+};
+
+// The kinds of task, by what completes them. A question below the task must be answered in a GoalTask too.
+struct UncheckedTask {};  // also stands for a part without a task
+struct QuestionTask {};
+struct GoalTask {
+  std::vector<TaskGoal> goals;
+};
+// The student writes invariants, which must tell the bad test runs from the good ones.
+struct InvariantTask {
+  std::vector<KeyTrial> trials;
+  std::vector<TaskGoal> goals = {};  // these earn points, but the task is complete without them
+};
+using TaskKind = std::variant<UncheckedTask, QuestionTask, GoalTask, InvariantTask>;
+
+struct PartTask {
+  TaskKind kind = {};
+  bool is_stated = false;     // the part has a `task` line
+  bool has_solution = false;  // starter packages have none
+  std::size_t points = 0;     // 0 = one for each condition and limit
+  std::vector<Limit> limits = {};
+  std::vector<std::string> forbidden = {};  // commands and flags
+  std::vector<std::string> hints = {};
+  std::string faulty_line = {};  // as written; see faulty_line.h
+
+  template <class Kind>
+  bool is() const {
+    return std::holds_alternative<Kind>(kind);
+  }
+  // These are empty for the kinds that have none.
+  std::span<const TaskGoal> goals() const;
+  std::span<const KeyTrial> trials() const;
+  // Whether something other than an answer completes it.
+  bool needs_commands() const { return is<GoalTask>() || is<InvariantTask>(); }
+};
+
 struct Part {
   std::string name;                          // "where one put goes"; empty = it has none
   std::vector<std::string> paragraphs = {};  // its paragraphs in lab.md, without markup
-  std::size_t first = 0;                     // the index of its first command in the script
-  std::size_t turn = 0;                      // the student takes control before this command
-  std::size_t end = 0;                       // the reference solution ends before this command
-  std::size_t behind = 0;                    // the first command of the next part
-  std::size_t first_question = 0;            // the index of its first question, or else `behind`
-  std::vector<script::Expression> goals;
-  std::vector<std::string> goal_names = {};  // one for each goal; empty = it has no text
-  std::vector<Limit> limits;
-  std::vector<std::string> forbidden = {};  // commands and flags
-  std::vector<std::string> hints = {};
-  std::size_t points = 0;  // of the task; 0 = one for each condition and limit
-  std::vector<std::size_t> question_points = {};  // one for each question; 0 = the question's own
-  // test runs for the invariants that the task asks for, instead of goals
-  std::vector<KeyTrial> trials;
-  bool has_task = false;
-  bool asks = false;     // has a question that the student answers while in control
-  bool has_way = false;  // has a reference solution; starter packages do not
+  PartLines lines = {};
+  PartQuestions questions = {};
+  PartTask task = {};
   std::optional<LabInitialView> focus = {};  // none = leave the front end's view as it is
   std::string layout = {};                   // empty = leave it as it is
   std::string reading = {};
-  std::string faulty_line = {};  // as written; see faulty_line.h
 };
 
 // `folder` is the script's. Errors: those of a test run's first line.

@@ -117,7 +117,7 @@ Result<void> LabProgress::approach(std::size_t part) {
   const ScriptPlayer& farthest = way_ ? *way_ : stage_;
   // A script that stopped at an error restarts, so that it reports the error again.
   ScriptPlayer stage = part > part_ && !farthest.done() ? farthest : script_;
-  if (const auto played = stage.skip_to(parts_[part].first); !played) return played;
+  if (const auto played = stage.skip_to(parts_[part].lines.first); !played) return played;
   stage_ = std::move(stage);
   way_.reset();
   part_ = part;
@@ -127,15 +127,15 @@ Result<void> LabProgress::approach(std::size_t part) {
 
 bool LabProgress::has_next_scene() const {
   const ScriptPlayer& shown = way_ ? *way_ : stage_;
-  return !shown.done() && shown.position() < (way_ ? way_end_ : parts_[part_].turn);
+  return !shown.done() && shown.position() < (way_ ? way_end_ : parts_[part_].lines.turn);
 }
 
 bool LabProgress::is_task_next() const {
   // A question below the task needs the room that the passage would have.
-  if (way_ || parts_[part_].asks) return false;
+  if (way_ || parts_[part_].questions.has_one_below_task) return false;
   const auto commands = commands_of(script_.script());
   bool has_task = false;
-  for (std::size_t at = stage_.position(); at < parts_[part_].turn; ++at) {
+  for (std::size_t at = stage_.position(); at < parts_[part_].lines.turn; ++at) {
     const script::CommandBody& body = commands[at]->body;
     has_task = has_task || is_command(body, {"task"});
     const bool is_check =
@@ -147,7 +147,7 @@ bool LabProgress::is_task_next() const {
 
 bool LabProgress::is_answer_shown_before_task() const {
   const auto commands = commands_of(script_.script());
-  for (std::size_t at = stage_.position(); at < parts_[part_].turn; ++at) {
+  for (std::size_t at = stage_.position(); at < parts_[part_].lines.turn; ++at) {
     if (is_command(commands[at]->body, {"reveal"})) return true;
   }
   return false;
@@ -173,7 +173,7 @@ void LabProgress::hand_over(const ScriptPlayer& play) {
   student_.grant(of_student);
   student_.let_guide();
   // The script's session still has an earlier part's question, and answering that would print its solution.
-  if (play.position() <= parts_[part_].first_question)
+  if (play.position() <= parts_[part_].questions.first)
     student_.interpreter().question() = script::LabQuestion();
 }
 
@@ -207,7 +207,7 @@ script::Outcome LabProgress::again() {
 }
 
 Result<void> LabProgress::show_way(const ShowScene& show) {
-  begin_way(parts_[part_].end);
+  begin_way(parts_[part_].lines.end);
   return show_all(show);
 }
 
@@ -221,7 +221,7 @@ std::vector<std::string> LabProgress::closing_text() const {
   const auto commands = commands_of(script_.script());
   script::Interpreter run = student_.interpreter();
   std::vector<std::string> out;
-  for (std::size_t at = parts_[part_].end; at < parts_[part_].behind; ++at) {
+  for (std::size_t at = parts_[part_].lines.end; at < parts_[part_].lines.behind; ++at) {
     const auto* say = get_if<script::Say>(&commands[at]->body);
     if (say == nullptr) continue;
     // Skip a sentence that needs a value which this run does not have.
@@ -234,7 +234,7 @@ std::vector<std::string> LabProgress::closing_text() const {
 std::vector<std::string> LabProgress::over_limits() const {
   const std::size_t from = stage_.session().interpreter().timeline().position();
   std::vector<std::string> out;
-  for (const Limit& limit : parts_[part_].limits) {
+  for (const Limit& limit : parts_[part_].task.limits) {
     std::string over = over_limit(limit, student_.interpreter(), from, rule_);
     if (!over.empty()) out.push_back(std::move(over));
   }
@@ -247,7 +247,7 @@ const Result<std::vector<TrialResult>>& LabProgress::verdicts() {
   for (const script::WatchedInvariant& one : invariants)
     summary += " " + script::to_text(one.invariant);
   if (std::exchange(tried_, summary) != summary)
-    verdicts_ = try_invariants(parts_[part_].trials, invariants);
+    verdicts_ = try_invariants(parts_[part_].task.trials(), invariants);
   return verdicts_;
 }
 
@@ -258,10 +258,11 @@ std::string LabProgress::as_at_start(const std::string& answer_text) {
 std::vector<TaskCondition> LabProgress::conditions() {
   const Part& part = parts_[part_];
   std::vector<TaskCondition> out;
-  for (std::size_t i = 0; i < part.goals.size(); ++i) {
-    const auto goal = student_.interpreter().task().as_begun(part.goals[i]).value_or(part.goals[i]);
-    if (!part.goal_names[i].empty()) {
-      out.push_back({.expression = goal, .name = as_at_start(part.goal_names[i])});
+  for (const TaskGoal& written : part.task.goals()) {
+    const auto goal =
+        student_.interpreter().task().as_begun(written.condition).value_or(written.condition);
+    if (!written.name.empty()) {
+      out.push_back({.expression = goal, .name = as_at_start(written.name)});
       continue;
     }
     for (script::Expression& one : conditions_in(goal))
@@ -277,9 +278,10 @@ std::vector<GoalCondition> LabProgress::checklist() {
     out.push_back(
         {one.name.empty() ? describe_goal(one.expression) : one.name, holds(one.expression)});
   }
-  if (!part.trials.empty() && verdicts()) out.push_back({score_of(*verdicts()), is_reached()});
+  if (part.task.is<InvariantTask>() && verdicts())
+    out.push_back({score_of(*verdicts()), is_reached()});
   const std::size_t from = stage_.session().interpreter().timeline().position();
-  for (const Limit& limit : part.limits) {
+  for (const Limit& limit : part.task.limits) {
     out.push_back({to_text(limit), over_limit(limit, student_.interpreter(), from, rule_).empty()});
   }
   if (has_left_setup(*this)) {
@@ -290,7 +292,7 @@ std::vector<GoalCondition> LabProgress::checklist() {
 
 std::vector<std::string> LabProgress::hints() {
   std::vector<std::string> out;
-  for (const std::string& one : parts_[part_].hints) out.push_back(as_at_start(one));
+  for (const std::string& one : parts_[part_].task.hints) out.push_back(as_at_start(one));
   return out;
 }
 
@@ -299,14 +301,14 @@ Result<void> LabProgress::allows(const script::Command& command) const {
   if (keeps_first_answers() && posed && !posed->answer && !check_allowed(command.body, {"reveal"}))
     return fail(Errc::InvalidState, "type `answer` and your prediction first; it shows the result");
   const Part& part = parts_[part_];
-  auto allowed = check_allowed(command.body, part.forbidden);
-  if (!allowed || rule_ == TaskRule::TypedLines || !part.has_task) return allowed;
+  auto allowed = check_allowed(command.body, part.task.forbidden);
+  if (!allowed || rule_ == TaskRule::TypedLines || !part.task.is_stated) return allowed;
   allowed = refuse_search(*this, command.body);
-  return allowed ? check_effects_allowed(command.body, part.forbidden) : allowed;
+  return allowed ? check_effects_allowed(command.body, part.task.forbidden) : allowed;
 }
 
 bool LabProgress::has_hints() const {
-  return std::ranges::any_of(parts_, [](const Part& one) { return !one.hints.empty(); });
+  return std::ranges::any_of(parts_, [](const Part& one) { return !one.task.hints.empty(); });
 }
 
 std::vector<std::string> LabProgress::violated(const script::Expression& condition) {
@@ -333,13 +335,15 @@ bool LabProgress::holds(const script::Expression& condition) {
 std::string LabProgress::left_undone() {
   if (is_reached()) return joined(over_limits(), " ");
   const Part& part = parts_[part_];
-  if (!part.trials.empty()) return verdicts() ? score_of(*verdicts()) : verdicts().error().detail;
+  if (part.task.is<InvariantTask>())
+    return verdicts() ? score_of(*verdicts()) : verdicts().error().detail;
   std::string missing;
   for (const TaskCondition& one : conditions()) {
     if (!holds(one.expression)) missing += (missing.empty() ? "" : " and ") + one.goal_text();
   }
   if (!missing.empty()) return text("Left undone: {}.", missing);
-  return part.asks ? "Left undone: you have not answered the question." : "";
+  return part.questions.has_one_below_task ? "Left undone: you have not answered the question."
+                                           : "";
 }
 
 // What held there was the script's doing, as long as the student does nothing else in its place.
@@ -353,15 +357,15 @@ bool LabProgress::stands_before_turn() const {
 
 bool LabProgress::is_reached() {
   script::Interpreter& run = student_.interpreter();
-  if (!parts_[part_].trials.empty()) {
-    return verdicts() && std::ranges::all_of(*verdicts(), &TrialResult::is_just);
-  }
   const Part& part = parts_[part_];
-  if (part.goals.empty() && !part.asks) return false;
-  if (!part.asks && stands_before_turn()) return false;
-  if (part.asks && (!run.question().posed() || !run.question().posed()->answer)) return false;
-  return std::ranges::all_of(part.goals, [&](const script::Expression& written) {
-    const auto goal = run.task().as_begun(written);
+  if (part.task.is<UncheckedTask>()) return false;
+  if (part.task.is<InvariantTask>())
+    return verdicts() && std::ranges::all_of(*verdicts(), &TrialResult::is_just);
+  const auto& posed = run.question().posed();
+  if (part.questions.has_one_below_task ? !posed || !posed->answer : stands_before_turn())
+    return false;
+  return std::ranges::all_of(part.task.goals(), [&](const TaskGoal& written) {
+    const auto goal = run.task().as_begun(written.condition);
     return goal && holds(*goal);
   });
 }

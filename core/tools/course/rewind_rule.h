@@ -12,7 +12,7 @@ namespace orrery::course {
 inline constexpr std::string_view kRewind = "rewind";
 
 inline bool forbids_rewind(const Part& part) {
-  return std::ranges::count(part.forbidden, kRewind) > 0;
+  return std::ranges::count(part.task.forbidden, kRewind) > 0;
 }
 
 // Whether the task forbids rewinding, and the student's branch lacks a part of its setup.

@@ -86,7 +86,7 @@ Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t p
 }
 
 Result<std::vector<TrialResult>> try_invariants(
-    const std::vector<KeyTrial>& trials, const std::vector<script::WatchedInvariant>& invariants) {
+    std::span<const KeyTrial> trials, const std::vector<script::WatchedInvariant>& invariants) {
   std::vector<TrialResult> out;
   for (const KeyTrial& trial : trials) {
     auto verdict = try_on(trial, invariants);

@@ -6,6 +6,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -34,7 +35,7 @@ Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t p
 
 // Errors: a run that fails even without the student's invariants.
 Result<std::vector<TrialResult>> try_invariants(
-    const std::vector<KeyTrial>& trials, const std::vector<script::WatchedInvariant>& invariants);
+    std::span<const KeyTrial> trials, const std::vector<script::WatchedInvariant>& invariants);
 
 // A sentence that says how many bad runs the invariants catch and how many good runs they flag.
 std::string score_of(const std::vector<TrialResult>& verdicts);

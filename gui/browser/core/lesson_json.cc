@@ -15,6 +15,7 @@
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/queries/lab_focus.h"
+#include "gui/session/guide_controls.h"
 #include "script/console/syntax/command_table.h"
 
 namespace orrery::browser {
@@ -31,7 +32,8 @@ std::string answer_given(const gui::LabState& lab) {
 void add_verdict(const script::Ask& ask, const std::string& answer, Json& out) {
   out["why"] = ask.explanation;
   if (!ask.is_revealed()) return;
-  out["right"] = script::is_right(ask, answer);
+  out["verdict"] = course::verdict_on(ask, answer);
+  if (answer != course::kNoAnswer) out["right"] = script::is_right(ask, answer);
   out["answer"] = ask.choices.empty() ? Json(ask.found) : Json(ask.right);
 }
 
@@ -63,13 +65,14 @@ Json prediction_json(const PageSession& session) {
 }
 
 Json parts_json(const gui::Lesson& lesson) {
+  const std::vector<bool> done = lesson.engine.done();
   Json out = Json::array();
-  for (std::size_t i = 0; i < lesson.course.parts().size(); ++i) {
-    const course::Part& part = lesson.course.parts()[i];
+  for (std::size_t i = 0; i < lesson.engine.lab().parts().size(); ++i) {
+    const course::Part& part = lesson.engine.lab().parts()[i];
     out.push_back({{"name", part.name},
                    {"told", part.paragraphs},
-                   {"reached", course::is_part_done(part, lesson.attempts_at(i))},
-                   {"has_way", part.has_way}});
+                   {"reached", static_cast<bool>(done[i])},
+                   {"has_way", part.task.has_solution}});
   }
   return out;
 }
@@ -98,6 +101,24 @@ Json conditions_json(const gui::TaskState& task) {
   return out;
 }
 
+Json controls_json(const gui::LabState& lab) {
+  static constexpr std::array kEmphases{"waiting", "plain", "primary"};
+  const gui::GuideControls controls = gui::guide_controls(lab);
+  return {{"onward", controls.onward},
+          {"onward_emphasis", kEmphases.at(static_cast<std::size_t>(controls.onward_emphasis))},
+          {"goal_heading", controls.goal_heading},
+          {"goal_state", controls.goal_state},
+          {"skip_question", controls.skip_question},
+          {"hint", controls.hint},
+          {"hint_note", gui::kHintNote},
+          {"advice", controls.advice},
+          {"restart", controls.restart},
+          {"show_solution", controls.show_solution},
+          {"solution_note", gui::kSolutionNote},
+          {"skip_task", controls.skip_task},
+          {"faulty_line", controls.faulty_line}};
+}
+
 // What resume() needs in order to return to this step after a reload.
 Json place_json(PageSession& session) {
   const gui::Lesson& lesson = *session.lesson();
@@ -105,7 +126,7 @@ Json place_json(PageSession& session) {
           {"told", lesson.narration_lines.size()},
           {"asks", session.lab().question.has_value()},
           {"task", session.lab().task || session.lab().shows_way},
-          {"acted", session.lab().task && lesson.has_acts()},
+          {"acted", session.lab().task && lesson.engine.has_acts()},
           {"step", session.lab().task ? Json(session.position()) : Json()}};
 }
 
@@ -117,7 +138,7 @@ Json lab_state_json(PageSession& session) {
   const gui::LabState& lab = session.lab();
   const gui::TaskState task = lab.task.value_or(gui::TaskState{.state = State::Free});
   const bool is_open = task.state == State::Open || task.state == State::Undone;
-  return {{"title", lesson.course.title()},
+  return {{"title", lesson.engine.lab().title()},
           {"name", lab.record_name()},
           {"number", lab.number},
           {"place", place_json(session)},
@@ -128,6 +149,7 @@ Json lab_state_json(PageSession& session) {
           {"question", question_json(session)},
           {"task", lab.task ? kStates.at(static_cast<std::size_t>(task.state)) : ""},
           {"conditions", conditions_json(task)},
+          {"controls", controls_json(lab)},
           {"worth", task.worth},
           {"kept", task.is_kept},
           {"why_open", is_open ? task.closing : ""},
@@ -146,10 +168,10 @@ Json lab_state_json(PageSession& session) {
           {"layout", lab.layout},
           {"faulty_line", task.faulty_line},
           {"closing", lines_in(is_open ? std::string_view() : std::string_view(task.closing))},
-          {"too_much", lesson.course.over_limits()},
-          {"undone", is_open ? lesson.course.left_undone() : ""},
+          {"too_much", lesson.engine.lab().over_limits()},
+          {"undone", is_open ? lesson.engine.lab().left_undone() : ""},
           {"focus", focus_json(session)},
-          {"part_over", lesson.is_part_over},
+          {"part_over", lab.is_part_over},
           {"over", lab.is_over()}};
 }
 
@@ -169,9 +191,10 @@ Json grade_json(PageSession& session) {
   }
   const gui::Lesson& lesson = *session.lesson();
   // The grade may be that of another edition.
-  const auto withheld = lesson.course.in_edition(grade->edition).and_then([&](const auto& lab) {
-    return course::withheld_points(lab, lesson.record);
-  });
+  const auto withheld =
+      lesson.engine.lab().in_edition(grade->edition).and_then([&](const auto& lab) {
+        return course::withheld_points(lab, lesson.engine.record());
+      });
   if (!withheld) return {{"error", withheld.error().detail}};
   for (std::size_t i = 0; i < withheld->size(); ++i) {
     parts[i]["awaiting"] = (*withheld)[i].answered;
@@ -193,7 +216,7 @@ void resume(PageSession& session, const Json& place) {
     return !at_task && lab.question &&
            session.lesson()->narration_lines.size() >= place.value("told", std::size_t{0});
   };
-  while (!lab.task && !session.lesson()->is_part_over && is_behind() && !is_there() &&
+  while (!lab.task && !lab.is_part_over && is_behind() && !is_there() &&
          session.lab_player().continue_lab()) {
   }
   if (at_task && (place.value("acted", false) || !lab.task))
@@ -236,7 +259,7 @@ Json parts_done_json(const course::Lab& lab, const Json& records) {
 }
 
 Json add_record(PageSession& session, const std::string& bytes) {
-  const course::LabRecord& own = session.lesson()->record;
+  const course::LabRecord& own = session.lesson()->engine.record();
   const auto both = course::combine_stored(
       {{kRecordFile, course::to_json({.student = own.student()})}, {"the record", bytes}});
   const auto added = both.and_then([&](const course::RecordText& all) {
@@ -278,7 +301,7 @@ Json lab_answer(PageSession& session, const Json& question) {
   if (operation == "grade") return grade_json(session);
   if (operation == "record") {
     session.lab_player().keep_record();
-    const std::string& file = session.lesson()->record.file();
+    const std::string& file = session.lesson()->engine.record().file();
     return {{"text", page_files().contains(file) ? page_files()[file] : ""}};
   }
   if (operation == "leave") {

@@ -81,10 +81,6 @@ class Guide {
     return reading.replace(/([^;\s][^;]*) \(docs\/((?:book|tour)\/[\w-]+)\.md\)/g, '[$1]($2.html)');
   }
 
-  static cost(points, bound = '') {
-    return points ? ` (costs ${bound}${points} point${points === 1 ? '' : 's'})` : '';
-  }
-
   take(lab) {
     const isNew = lab.part !== this.lab?.part || lab.name !== this.lab?.name;
     Object.assign(this, { lab, name: lab.name, number: lab.number, runId: this.currentRun });
@@ -173,7 +169,7 @@ class Guide {
   }
 
   get wouldSkip() {
-    return ['open', 'undone'].includes(this.lab.task) && !this.lab.kept;
+    return Boolean(this.lab.controls.skip_task);
   }
 
   answer(words) {
@@ -237,9 +233,8 @@ class Guide {
     return this.lab.task === 'done' && this.lab.closing.length > 0;
   }
 
-  // A question below the task is part of it.
   get hasGoal() {
-    return Boolean(this.lab.task || (this.lab.given && this.lab.question));
+    return Boolean(this.lab.controls.goal_heading);
   }
 
   hints() {
@@ -250,18 +245,19 @@ class Guide {
 
   // Hint, the way back and Restart, which never scroll out of sight.
   help() {
-    const { hints, hint_count: count, task, advice } = this.lab;
+    const { controls } = this.lab;
     const ask = () => {
       this.hintsShown = 0;
       this.run.dispatchEvent(new Event('hint'));
       return this.tell({ do: 'hint' });
     };
-    const hint = make('button', { type: 'button', className: 'link hint', title: 'Hints cost no points. Each also checks whether you must go back', onclick: ask },
-      hints.length < count ? `Hint ${hints.length + 1} of ${count}` : 'Hint again');
-    const restart = make('button', { type: 'button', className: 'link', onclick: () => this.tell({ do: 'again' }) }, 'Restart this part');
-    const back = make('button', { type: 'button', className: 'link back', onclick: () => this.tell({ do: 'back' }) }, advice);
-    const offersBack = advice && advice !== restart.textContent;
-    return [offersBack ? back : '', this.hasGoal && task !== 'done' && count ? hint : '', task ? restart : ''];
+    return [Guide.link(controls.advice, () => this.tell({ do: 'back' }), { className: 'link back' }),
+      Guide.link(controls.hint, ask, { className: 'link hint', title: controls.hint_note }), Guide.link(controls.restart, () => this.tell({ do: 'again' }))];
+  }
+
+  // The core gives no label for a control that does not apply.
+  static link(label, onclick, more = {}) {
+    return label ? make('button', { type: 'button', className: 'link', onclick, ...more }, label) : '';
   }
 
   async showFaultyLine() {
@@ -300,7 +296,7 @@ class Guide {
     const choices = question.choices.length ? question.choices.map((words, i) => this.choice(words, i)) : [this.blank(isAnswered)];
     const verdict = isAnswered ? this.verdict(question)
       : [question.malformed ? make('p', { className: 'bad', role: 'alert' }, `Not accepted: ${question.malformed}.`) : '',
-        make('button', { type: 'button', className: 'link', onclick: () => this.answer('?') }, `Skip the prediction${Guide.cost(question.worth)}`)];
+        Guide.link(this.lab.controls.skip_question, () => this.answer('?'))];
     return [make('div', { className: 'card choices', role: 'group', 'aria-label': question.text }, ...head, ...choices, ...verdict)];
   }
 
@@ -323,20 +319,17 @@ class Guide {
     return make('form', { onsubmit, className: 'row' }, input, send);
   }
 
-  verdict({ right, answer, why, choices }) {
-    if (right === undefined) return [make('p', { className: 'label' }, 'Continue to see what the cluster does.')];
-    const words = right ? 'Correct.' : `Incorrect. The answer is: ${choices[answer - 1] ?? answer}.`;
-    return [make('p', { className: right ? 'good' : 'bad' }, make('b', {}, ...Words.line(words)), ' ', ...Words.line(why))];
+  verdict({ verdict, right, why }) {
+    if (!verdict) return [make('p', { className: 'label' }, 'Continue to see what the cluster does.')];
+    return [make('p', { className: { true: 'good', false: 'bad' }[right] ?? '' }, make('b', {}, ...Words.line(verdict))), make('p', {}, ...Words.line(why))];
   }
 
   goal() {
-    const { task, given, conditions, worth, why_open: whyOpen } = this.lab;
-    const done = this.lab.too_much.length ? 'The goal holds, but the exceeded limit costs points.' : 'Task complete.';
-    const states = { free: 'This task is not graded. Continue when you are ready.', done };
+    const { given, conditions, controls: { goal_heading: heading, goal_state: state }, why_open: whyOpen } = this.lab;
     if (!this.hasGoal) return [];
     const rows = conditions.map(({ name, holds }) => make('li', { className: holds ? 'holds' : '' },
       make('span', { className: 'mark', role: 'img', 'aria-label': holds ? 'holds' : 'does not hold' }, holds ? '✓' : ''), make('span', {}, ...Words.line(name))));
-    return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 && task !== 'done' ? `Goal, ${worth} points` : 'Goal'), states[task] || whyOpen ? '. ' : '', states[task] ?? make('b', {}, whyOpen)),
+    return [make('p', { className: 'label', role: 'status' }, make('b', {}, heading), state ? '. ' : '', whyOpen ? make('b', {}, state) : state),
       ...this.isExplained ? [] : Words.paragraphs(given, this.draft), rows.length ? make('ul', { className: 'conditions' }, ...rows) : ''];
   }
 
@@ -344,7 +337,7 @@ class Guide {
     const { task, closing, too_much: tooMuch } = this.lab;
     if (!task) return [];
     return [...tooMuch.map((one) => make('p', { className: 'bad' }, one)), ...closing.flatMap((one) => Words.paragraphs(one, this.draft)), ...this.expectation(),
-      this.lab.faulty_line ? make('button', { type: 'button', className: 'link', onclick: () => this.showFaultyLine() }, 'Show the faulty line') : ''];
+      Guide.link(this.lab.controls.faulty_line, () => this.showFaultyLine())];
   }
 
   expectation() {
@@ -357,23 +350,16 @@ class Guide {
   }
 
   ways() {
-    const link = (words, onclick) => make('button', { type: 'button', className: 'link', onclick }, words);
-    const { task, parts, part } = this.lab;
-    const canShow = task && task !== 'done' && parts[part].has_way;
-    return make('div', { className: 'links' }, canShow ? link('Show the solution (forfeits the points)', () => confirm('Show the solution? This attempt then earns no points.') && this.tell({ do: 'show' })) : '',
-      this.wouldSkip ? link(`Skip this task${Guide.cost(this.lab.worth, this.lab.worth > 1 ? 'up to ' : '')}`, () => this.tell({ do: 'on' })) : '', link('Lab text', () => this.showText()), link('Your points', () => this.showPoints()),
-      link('Save your record', () => this.saveRecord()));
+    const { controls } = this.lab;
+    const showSolution = () => confirm(`Show the solution? ${controls.solution_note}`) && this.tell({ do: 'show' });
+    return make('div', { className: 'links' }, Guide.link(controls.show_solution, showSolution), Guide.link(controls.skip_task, () => this.tell({ do: 'on' })),
+      Guide.link('Lab text', () => this.showText()), Guide.link('Your points', () => this.showPoints()), Guide.link('Save your record', () => this.saveRecord()));
   }
 
   showContinue() {
-    const { lab } = this;
-    const waits = lab.question && !('answered' in lab.question) && !lab.task;
-    const isLast = lab.part + 1 === lab.parts.length;
-    const onward = isLast ? 'Finish the lab' : `Continue to part ${lab.part + 2}`;
-    const next = this.wouldSkip ? 'Task not complete yet' : onward;
-    const words = waits ? 'Not answered yet' : lab.over ? 'See your points' : lab.task || lab.part_over ? next : 'Continue';
-    at('continue').textContent = words;
-    at('continue').className = !waits && (lab.over || lab.task === 'done' || !lab.task) ? 'first' : '';
+    const { onward, onward_emphasis: emphasis } = this.lab.controls;
+    at('continue').textContent = onward;
+    at('continue').className = emphasis === 'primary' ? 'first' : '';
   }
 
   // -- what it comes to
@@ -403,13 +389,12 @@ class Guide {
     const code = await this.codePoints();
     if (code) parts.push(make('section', {}, make('h3', {}, 'Your code', make('span', { className: 'points' }, code.of ? `${code.points} of ${code.of}` : 'not graded')), make('p', {}, code.note)));
     openSheet(`${grade.points + (code?.points ?? 0)} of ${total(most) + (code?.of ?? 0)} points${awaiting ? `, and ${awaiting} more awaiting grading` : ''}`,
-      ...parts, ...this.handIn(Boolean(code), awaiting > 0), ...await this.afterwards());
+      ...parts, ...this.handIn(), ...await this.afterwards());
   }
 
   // How the work gets to the teacher. A class replaces this, because its server has the record.
-  handIn(hasCode, awaitsGrading) {
-    const check = [make('code', {}, `orrery grade ${this.lab.number} ${this.name}.json`), hasCode ? ' gives the same points for the parts.' : ' gives the same points.'];
-    return [make('p', {}, 'Save the record of your answers and submit that file. ', ...awaitsGrading ? [] : check),
+  handIn() {
+    return [make('p', {}, 'To hand in this lab, save the record of your work and submit that file.'),
       make('button', { type: 'button', className: 'first', onclick: () => this.saveRecord() }, 'Save your record')];
   }
 

@@ -30,11 +30,6 @@ bool AnsweredQuestion::is_right() const {
   return ask.choices.empty() ? script::is_right(ask, typed) : answer == ask.right;
 }
 
-QString AnsweredQuestion::correct_answer_text() const {
-  const bool is_choice = ask.right != 0 && ask.right <= ask.choices.size();
-  return q(is_choice ? ask.choices[ask.right - 1] : ask.found);
-}
-
 QString AnsweredQuestion::text() const {
   if (ask.choices.empty()) return q(typed);
   return answer == 0 || answer > ask.choices.size() ? QString() : q(ask.choices[answer - 1]);

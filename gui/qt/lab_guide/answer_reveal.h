@@ -22,7 +22,6 @@ struct AnsweredQuestion {
 
   bool is_right() const;
   QString text() const;                 // the reader's
-  QString correct_answer_text() const;  // the correct answer
 };
 
 // The positions at which the animation pauses, including the end. There are fewer than `max_stops`, to keep it short.

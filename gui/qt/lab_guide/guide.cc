@@ -1,6 +1,7 @@
 #include "gui/qt/lab_guide/guide.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include <QPainter>
@@ -17,6 +18,7 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/cluster/cluster_summary.h"
 #include "gui/scene/queries/lab_focus.h"
+#include "gui/session/guide_controls.h"
 
 namespace orrery::gui {
 
@@ -143,7 +145,7 @@ void Guide::go_on() {
   const OpenLab& lab = session_->lab();
   if (lab.is_over() && lab.has_points) return Q_EMIT result_requested();
   if (lab.waits_for_answer()) return question_->setFocus(Qt::OtherFocusReason);
-  const bool ends_lab = lab.has_points && lab.task && lab.is_last_part();
+  const bool ends_lab = lab.has_points && (lab.task || lab.is_part_over) && lab.is_last_part();
   proof_->watch();
   if (ends_lab && session_->lab().is_over()) Q_EMIT result_requested();
 }
@@ -268,30 +270,13 @@ void Guide::show_lab(const OpenLab& lab) {
   show_continue(lab);
 }
 
-// If something is still to be done first, the button's label says so.
 void Guide::show_continue(const OpenLab& lab) {
   using Kind = Button::Kind;
-  const auto show = [this](Kind kind, const QString& label) {
-    continue_->set_kind(kind);
-    continue_->set_label(Icon::None, label);
-  };
+  static constexpr std::array kKinds{Kind::Dim, Kind::Plain, Kind::Primary};
+  const GuideControls controls = guide_controls(lab);
   continue_->setEnabled(!proof_->is_playing() && (!lab.is_over() || lab.has_points));
-  if (lab.waits_for_answer()) return show(Kind::Dim, phrase("Not answered yet"));
-  if (lab.is_over() && lab.has_points) return show(Kind::Primary, phrase("See your points"));
-  const QString end = lab.number == 0 ? phrase("The script has ended") : phrase("The lab is over");
-  if (lab.is_over()) return show(Kind::Plain, end);
-  if (!lab.task) return show(Kind::Primary, phrase("Continue"));
-  if (!lab.task->may_be_left()) return show(Kind::Dim, phrase("Task not complete yet"));
-  const bool is_done = lab.task->state == TaskState::State::Done;
-  const auto part = lab.next_part();
-  const QString next = part ? phrase("Go on to part %1").arg(*part + 1) : phrase("End the lab");
-  const bool costs = lab.task->is_left && !lab.task->is_kept && lab.task->worth > 0;
-  const QString skip = lab.task->worth == 1
-                           ? phrase("Skip it: costs 1 point")
-                           : phrase("Skip it: costs up to %1 points").arg(lab.task->worth);
-  const QString on = part || !lab.has_points ? phrase("Continue") : phrase("See your points");
-  if (is_done) return show(Kind::Primary, on);
-  show(Kind::Plain, costs ? skip : next);
+  continue_->set_kind(kKinds.at(static_cast<std::size_t>(controls.onward_emphasis)));
+  continue_->set_label(Icon::None, q(controls.onward));
 }
 
 // Shows the lab's text at its own position and during its task, and a cluster summary elsewhere.

@@ -12,6 +12,7 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/session/guide_controls.h"
 
 namespace orrery::gui {
 namespace {
@@ -40,12 +41,6 @@ Choosable::Mark choice_mark(bool is_taken, bool is_right, bool is_revealing) {
   if (is_revealing) return is_taken ? Mark::Taken : Mark::Other;
   if (is_right) return Mark::Right;
   return is_taken ? Mark::Incorrect : Mark::Other;
-}
-
-QString skip_question_label(std::size_t worth) {
-  if (worth == 0) return phrase("Skip the prediction");
-  if (worth == 1) return phrase("Skip the question (costs 1 point)");
-  return phrase("Skip the question (costs %1 points)").arg(worth);
 }
 
 QString question_heading(bool is_open, bool is_revealing) {
@@ -138,8 +133,7 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
 
 // The student may skip the question, and is told what that costs.
 void QuestionCard::show_skip(bool is_open) {
-  const std::size_t worth = session_->lab().question_worth();
-  skip_->set_label(Icon::None, skip_question_label(worth));
+  skip_->set_label(Icon::None, q(guide_controls(session_->lab()).skip_question));
   skip_->setVisible(is_open);
 }
 
@@ -237,21 +231,13 @@ VerdictCard::VerdictCard(const Theme* theme, QWidget* parent)
 }
 
 void VerdictCard::show_verdict(const AnsweredQuestion& answered) {
-  was_skipped_ = answered.answer == 0;
+  was_skipped_ = answered.answer == 0 || !answered.ask.is_revealed();
   is_right_ = !was_skipped_ && answered.is_right();
-  const QString right = answered.correct_answer_text();
-  const bool is_typed = answered.ask.choices.empty();
-  if (was_skipped_) {
-    text_label_->say(phrase("The answer is: %1").arg(right));
-  } else if (is_right_) {
-    text_label_->say(phrase("Correct: %1").arg(right));
-  } else if (is_typed) {
-    text_label_->say(
-        phrase("Incorrect. You answered %1, but the answer is %2").arg(answered.text(), right));
-  } else {
-    text_label_->say(phrase("Incorrect. You chose %1, but the answer is %2: %3")
-                         .arg(letter_of(answered.answer), letter_of(answered.ask.right), right));
-  }
+  std::string given =
+      answered.ask.choices.empty() ? answered.typed : std::to_string(answered.answer);
+  if (was_skipped_) given = course::kNoAnswer;
+  text_label_->say(answered.ask.is_revealed() ? q(course::verdict_on(answered.ask, given))
+                                              : phrase("Your teacher grades this answer."));
   why_->say(q(answered.ask.explanation));
   why_->setVisible(!why_->source_text().isEmpty());
   update();

@@ -9,36 +9,13 @@
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/session/guide_controls.h"
 
 namespace orrery::gui {
 namespace {
 
 // Up to this lab, tasks can be done with buttons.
 constexpr int kFirstSteps = 3;
-
-QString goal_state(const OpenLab& lab) {
-  if (!lab.task) return {};
-  switch (lab.task->state) {
-    case TaskState::State::Free:
-      return phrase("This task is not checked. Continue when you are ready.");
-    case TaskState::State::Done:
-      return std::ranges::all_of(lab.task->conditions, &course::GoalCondition::holds)
-                 ? phrase("Done: this is what the task asks for.")
-                 : phrase("The goal holds, but the exceeded limit costs points.");
-    case TaskState::State::Undone:
-    case TaskState::State::Open: break;
-  }
-  if (!lab.task->closing.empty()) return q(lab.task->closing);
-  return lab.task->is_left
-             ? phrase("Not done yet: the task's goal is not met. Keep trying, or skip the task.")
-             : QString();
-}
-
-QString goal_heading(bool shows_way, std::size_t worth) {
-  if (shows_way) return phrase("Reference solution");
-  if (worth > 1) return phrase("Goal, %1 points").arg(worth);
-  return phrase("Goal");
-}
 
 }  // namespace
 
@@ -62,17 +39,16 @@ GoalCard::GoalCard(Session* session, const Theme* theme, QWidget* parent)
 
 void GoalCard::refresh() {
   const OpenLab& lab = session_->lab();
-  // A question below the task is part of it.
-  setVisible(lab.task || ((lab.shows_way || lab.waits_for_answer()) && !lab.given.isEmpty()));
+  const GuideControls controls = guide_controls(lab);
+  setVisible(!controls.goal_heading.empty());
   is_done_ = lab.task && lab.task->state == TaskState::State::Done;
-  const std::size_t worth = lab.task ? lab.task->worth : 0;
-  head_->setText(goal_heading(lab.shows_way, worth));
+  head_->setText(q(controls.goal_heading));
   conditions_->show_conditions(lab.task ? lab.task->conditions
                                         : std::vector<course::GoalCondition>());
   text_label_->say(lab.given);
   // The closing text needs the room more than a task that is done.
   text_label_->setVisible(!is_done_ || lab.task->closing.empty());
-  state_->setText(goal_state(lab));
+  state_->setText(q(controls.goal_state));
   state_->set_color(is_done_ ? Color::Good : Color::Text);
   state_->setVisible(!state_->text().isEmpty());
   head_->setVisible(state_->isHidden());
@@ -101,20 +77,17 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
       action_buttons_(new ActionButtons(session, theme, this)),
       expected_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
       closing_(new LabText(session, theme, Face::Body, this)),
-      to_line_(new Button(theme, Button::Kind::Link, Icon::Forward, phrase("Show the faulty line"),
-                          this)),
+      to_line_(new Button(theme, Button::Kind::Link, Icon::Forward, {}, this)),
       to_done_(new Button(theme, Button::Kind::Link, Icon::Back, {}, this)),
-      again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Restart part"), this)),
-      show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
-                          phrase("Show me (forfeits the points)"), this)),
-      skip_(new Button(theme, Button::Kind::Link, Icon::Forward, phrase("Skip this task\u2026"),
-                       this)) {
+      again_(new Button(theme, Button::Kind::Link, Icon::Restart, {}, this)),
+      show_me_(new Button(theme, Button::Kind::Link, Icon::Play, {}, this)),
+      skip_(new Button(theme, Button::Kind::Link, Icon::Forward, {}, this)) {
   auto* column = new_column(this, 8);
   add_all(column, {action_buttons_, expected_, closing_});
   auto* ways = new Flow(nullptr, 4, 2);
   add_all(ways, {to_line_, show_me_, skip_});
   column->addLayout(ways);
-  show_me_->setToolTip(phrase("Plays the reference solution. This attempt then earns no points."));
+  show_me_->setToolTip(q(kSolutionNote));
   show_me_->installEventFilter(this);
   connect(again_, &QAbstractButton::clicked, this,
           [this] { session_->lab_player().begin_task_again(); });
@@ -131,13 +104,19 @@ bool TaskCard::eventFilter(QObject* /*watched*/, QEvent* event) {
 
 void TaskCard::refresh(const QString& expected) {
   const OpenLab& lab = session_->lab();
-  setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
-  const QString advice = lab.task ? q(lab.task->advice_label) : QString();
-  to_done_->setVisible(!advice.isEmpty());
+  const GuideControls controls = guide_controls(lab);
+  const auto offer = [](Button* button, Icon icon, const std::string& label) {
+    button->set_label(icon, q(label));
+    button->setVisible(!label.empty());
+  };
+  setVisible(lab.task || lab.shows_way);
   const bool goes_back =
       lab.task && (lab.task->dead_end || lab.task->state == TaskState::State::Undone);
-  to_done_->set_label(goes_back ? Icon::Back : Icon::Forward, advice);
-  again_->setVisible(!isHidden());
+  offer(to_done_, goes_back ? Icon::Back : Icon::Forward, controls.advice);
+  offer(again_, Icon::Restart, controls.restart);
+  offer(to_line_, Icon::Forward, controls.faulty_line);
+  offer(skip_, Icon::Forward, controls.skip_task);
+  offer(show_me_, Icon::Play, controls.show_solution);
   if (!lab.task && !lab.shows_way) return;
   const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
   const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done;
@@ -149,9 +128,6 @@ void TaskCard::refresh(const QString& expected) {
   expected_->setVisible(!expected.isEmpty());
   closing_->say(is_done ? q(lab.task->closing) : QString());
   closing_->setVisible(!closing_->source_text().isEmpty());
-  to_line_->setVisible(lab.task && !lab.task->faulty_line.empty());
-  skip_->setVisible(lab.task && !lab.task->may_be_left());
-  show_me_->setVisible(lab.task && !is_done);
 }
 
 }  // namespace orrery::gui

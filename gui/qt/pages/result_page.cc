@@ -145,7 +145,21 @@ void ResultPage::lay_out() {
   auto* back =
       new Button(theme_, Button::Kind::Plain, Icon::Back, phrase("Back to the lab"), page_);
   connect(back, &QAbstractButton::clicked, this, &ResultPage::cluster_requested);
-  add_all(foot, {again_, next_, save_, back});
+  auto* hand_in =
+      new Button(theme_, Button::Kind::Plain, Icon::Copy, phrase("Save your record\u2026"), page_);
+  hand_in->setToolTip(phrase("Writes the file to hand in, with all your work on this lab."));
+  connect(hand_in, &QAbstractButton::clicked, this, [this] {
+    ask_where_to_save(
+        this,
+        {phrase("Save your record"), session_->lab().title + u".json"_s,
+         phrase("Lab records (*.json)")},
+        [this](const QString& file) {
+          const auto written = session_->lab_player().hand_in(file.toStdString());
+          note_->setText(written ? phrase("Your work was saved in %1. Submit that file.").arg(file)
+                                 : q(written.error().detail));
+        });
+  });
+  add_all(foot, {again_, next_, hand_in, save_, back});
   column_->addLayout(foot);
   column_->addWidget(note_);
   column_->addStretch();

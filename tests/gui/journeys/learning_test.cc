@@ -124,7 +124,7 @@ class LabJourney : public Journey {
   }
 
   void expect_done() {
-    EXPECT_THAT(labels(), HasSubstr("Done: this is what the task asks for."));
+    EXPECT_THAT(labels(), HasSubstr("Task complete."));
     EXPECT_TRUE(testing::is_in_sight(*guide().task()));
     EXPECT_TRUE(testing::is_in_sight(guide().verdict()));
   }
@@ -192,7 +192,7 @@ TEST_F(LabJourney, Lab1SurvivesAWrongAnswerAWrongAttemptAndClosingTheProgram) {
 
   predict("two: a majority");
   type("run 1s");
-  press("Restart part");
+  press("Restart this part");
   type("cut n1<->n3");
   const auto digest = user_.world().digest();
   ASSERT_TRUE(window().close());
@@ -215,7 +215,7 @@ TEST_F(LabJourney, Lab1SurvivesAWrongAnswerAWrongAttemptAndClosingTheProgram) {
   type("crash n3");
   type("run 5s");
   expect_done();
-  press("See your points");
+  press("Finish the lab");
   EXPECT_THAT(labels(), HasSubstr("12 of 13"));
   for (const PartResult* part : window().result().parts()) EXPECT_TRUE(testing::is_in_sight(*part));
 

@@ -38,7 +38,7 @@ TEST_P(EachLab, HasTasksThatStartUnsolvedAndCanBeSolved) {
     SCOPED_TRACE("part " + std::to_string(part + 1));
     EXPECT_FALSE(course.parts()[part].name.empty());
     const Part& there = course.parts()[part];
-    const bool has_aim = !there.goals.empty() || !there.trials.empty();
+    const bool has_aim = there.task.needs_commands();
     int questions = 0;
     const auto begun = course.begin(part, [&](const LabScene& scene) {
       questions += holds_alternative<script::Ask>(scene.outcome.demand) ? 1 : 0;
@@ -47,10 +47,10 @@ TEST_P(EachLab, HasTasksThatStartUnsolvedAndCanBeSolved) {
     EXPECT_TRUE(has_aim || questions > 0);
     EXPECT_FALSE(course.is_reached());
     // A task with a question is done only once that is answered.
-    if (there.asks) course.answer("1");
+    if (there.questions.has_one_below_task) course.answer("1");
     const auto shown = course.show_way(unseen);
     ASSERT_TRUE(shown) << shown.error().detail;
-    EXPECT_EQ(course.is_reached(), has_aim || there.asks);
+    EXPECT_EQ(course.is_reached(), has_aim || there.questions.has_one_below_task);
   }
 }
 

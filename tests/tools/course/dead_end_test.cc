@@ -30,7 +30,7 @@ class HintsOfLab : public testing::TestWithParam<Lab> {
     const Part& part = course.parts()[course.part()];
     const auto all = commands_of(course.whole_script());
     Lines out;
-    for (std::size_t at = part.turn; at < part.end; ++at) {
+    for (std::size_t at = part.lines.turn; at < part.lines.end; ++at) {
       if (holds_alternative<script::Ask>(all[at]->body) ||
           is_command(all[at]->body, {"goal", "reveal"}))
         continue;
@@ -83,7 +83,7 @@ class HintsOfLab : public testing::TestWithParam<Lab> {
 TEST_P(HintsOfLab, SayToGoBackExactlyWhenTheSolutionFailsAndToWhereItWorks) {
   std::mt19937 random(static_cast<std::uint32_t>(GetParam().number));
   for (std::size_t part = 0; part < starts_.lab().parts().size(); ++part) {
-    if (starts_.lab().parts()[part].goals.empty()) continue;
+    if (starts_.lab().parts()[part].task.goals().empty()) continue;
     LabProgress course = starts_.of(part).value().course;
     check_after(part, {parsed("run 1s")});
     if (const Lines fault = random_fault(course, random); !fault.empty()) check_after(part, fault);

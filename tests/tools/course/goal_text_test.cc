@@ -48,9 +48,9 @@ TEST(GoalText, EveryGoalOfTheLabsFirstEditionsHasASentence) {
     ASSERT_TRUE(course) << lab.name;
     for (const Part& part : course->parts()) {
       // A named goal shows its name instead of a generated sentence.
-      if (std::ranges::none_of(part.goal_names, &std::string::empty)) continue;
-      for (const script::Expression& goal : part.goals) {
-        for (const script::Expression& one : conditions_in(goal)) {
+      if (std::ranges::none_of(part.task.goals(), &std::string::empty, &TaskGoal::name)) continue;
+      for (const TaskGoal& goal : part.task.goals()) {
+        for (const script::Expression& one : conditions_in(goal.condition)) {
           const std::string description = describe_goal(one);
           ++seen;
           for (const char* mark : {"==", "!=", "(m", "m.", "w.", "  ", "this"}) {

@@ -54,7 +54,8 @@ std::vector<std::string> solution_lines(const LabProgress& course, std::size_t p
   const ScriptPlayer play = ScriptPlayer::open(course.file(), course.variation()).value();
   const auto commands = commands_of(play.script());
   std::vector<std::string> out;
-  for (std::size_t at = course.parts()[part].turn; at < course.parts()[part].end; ++at) {
+  for (std::size_t at = course.parts()[part].lines.turn; at < course.parts()[part].lines.end;
+       ++at) {
     if (!is_command(commands[at]->body, {"goal"}))
       out.push_back(script::to_text(commands[at]->body));
   }

@@ -49,7 +49,7 @@ TEST_P(TeachersPage, HasASolutionThatReachesEveryGoal) {
   for (std::size_t i = 0; i < grade->parts.size(); ++i) {
     const PartGrade& part = grade->parts[i];
     const bool has_only_questions =
-        course->parts()[i].goals.empty() && course->parts()[i].trials.empty();
+        course->parts()[i].task.goals().empty() && course->parts()[i].task.trials().empty();
     if (has_only_questions) continue;
     for (const LostPoint& lost : part.lost) {
       // The page leaves the questions to its reader.

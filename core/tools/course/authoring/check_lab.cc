@@ -100,7 +100,7 @@ class Checker {
   }
 
   const script::TextPlace& place_of(const Part& part) const {
-    return commands_[part.turn == 0 ? 0 : part.turn - 1]->place;
+    return commands_[part.lines.turn == 0 ? 0 : part.lines.turn - 1]->place;
   }
 
   void look_at_shown(const script::TextPlace& place, const std::string& shown,
@@ -147,19 +147,19 @@ class Checker {
     if (!start) return fail(start.error());
     course_ = std::move(start->course);
     const Part& part = course_.parts()[at];
-    if (part.goals.empty() && part.trials.empty() && part.question_points.empty()) {
+    if (!part.task.needs_commands() && part.questions.points.empty()) {
       mistake(place_of(part),
               "expected this part to contain a `goal` below its task, or a question");
     }
-    for (std::size_t i = part.turn; i < part.end; ++i) {
+    for (std::size_t i = part.lines.turn; i < part.lines.end; ++i) {
       if (!is_lab_directive(commands_[i]->body)) way.operations.push_back(commands_[i]);
     }
-    for (const auto* texts : {&part.hints, &part.goal_names}) {
-      for (const std::string& one : *texts) {
-        const auto filled = fill_in_values(course_.session().interpreter(), one);
-        if (!filled)
-          mistake(place_of(part), text("cannot fill in \"{}\": {}", one, filled.error().detail));
-      }
+    std::vector<std::string> texts = part.task.hints;
+    for (const TaskGoal& goal : part.task.goals()) texts.push_back(goal.name);
+    for (const std::string& one : texts) {
+      const auto filled = fill_in_values(course_.session().interpreter(), one);
+      if (!filled)
+        mistake(place_of(part), text("cannot fill in \"{}\": {}", one, filled.error().detail));
     }
     return way;
   }
@@ -167,11 +167,11 @@ class Checker {
   // requires: the course is at the student's turn in this part
   std::vector<TestAttempt> attempts_at(const Part& part, const Way& way) {
     std::vector<TestAttempt> out = default_attempts(course_, way, place_of(part));
-    if (is_as_written() && !(part.goals.empty() && part.trials.empty())) {
+    if (is_as_written() && part.task.needs_commands()) {
       std::ranges::move(hint_attempts(course_.hints(), way, place_of(part)),
                         std::back_inserter(out));
     }
-    for (std::size_t i = part.first; i < part.behind; ++i) {
+    for (std::size_t i = part.lines.first; i < part.lines.behind; ++i) {
       if (const script::Arguments* line = script::arguments_of(commands_[i]->body, "wrong")) {
         out.push_back(written_attempt(TestAttempt::Kind::Incorrect, *line, way));
         if (auto rewound = rewound_to_goal(course_, out.back())) out.push_back(*std::move(rewound));
@@ -194,7 +194,7 @@ class Checker {
         has_second_solution = true;
     }
     const Part& part = course_.parts()[course_.part()];
-    if (has_second_solution || (part.goals.empty() && part.trials.empty())) return;
+    if (has_second_solution || !part.task.needs_commands()) return;
     const std::string note = text(
         "part {}: no second solution was tried; add a `right` line with other commands", number);
     report_.notes.push_back(script::fail_at(place_of(part), note).value().detail);
@@ -202,7 +202,7 @@ class Checker {
 
   std::string task_text() const {
     const Part& part = course_.parts()[course_.part()];
-    for (std::size_t i = part.first; i < part.turn; ++i) {
+    for (std::size_t i = part.lines.first; i < part.lines.turn; ++i) {
       if (const auto* task = script::arguments_of(commands_[i]->body, "task"))
         return task->text("TEXT");
     }
@@ -283,8 +283,9 @@ class Checker {
                  word_count, kMaxPassageWords));
       }
       std::ranges::move(text_findings(part, commands_), std::back_inserter(findings_of_style()));
-      if (part.faulty_line.empty()) continue;
-      if (const auto line = find_faulty_line(course_.session().interpreter(), part.faulty_line);
+      if (part.task.faulty_line.empty()) continue;
+      if (const auto line =
+              find_faulty_line(course_.session().interpreter(), part.task.faulty_line);
           !line)
         mistake(place_of(part), line.error().detail);
     }

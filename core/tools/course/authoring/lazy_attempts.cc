@@ -17,7 +17,7 @@ std::vector<script::CommandBody> decisive_commands(const LabProgress& course) {
   const Part& part = course.parts()[course.part()];
   const auto all = commands_of(course.whole_script());
   std::vector<script::CommandBody> out;
-  for (std::size_t i = part.turn; i < part.end; ++i) {
+  for (std::size_t i = part.lines.turn; i < part.lines.end; ++i) {
     script::CommandBody body = without_quietly(all[i]->body);
     if (!is_lab_directive(body) &&
         !is_command(body, {"run", "settle", "step", "until", "show", "print"}))
@@ -56,7 +56,7 @@ bool is_same_idea(const script::CommandBody& solution, const script::CommandBody
 
 Result<std::vector<std::string>> lazy_findings(TaskStarts& starts, std::size_t part) {
   std::vector<std::string> out;
-  if (starts.lab().parts()[part].goals.empty()) return out;
+  if (starts.lab().parts()[part].task.goals().empty()) return out;
   auto start = starts.of(part);
   if (!start) return fail(start.error());
   const std::vector<script::CommandBody> solution = decisive_commands(start->course);

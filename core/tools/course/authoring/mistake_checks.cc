@@ -85,8 +85,8 @@ std::vector<std::string> followed_by_clicks(std::vector<std::string> lines, LabP
   constexpr std::size_t kSmallClicks = 100;
   lines.insert(lines.end(), kSmallClicks, "step");
   std::vector<std::string> goals;
-  for (const script::Expression& goal : course.parts()[course.part()].goals)
-    goals.push_back(text("({})", script::to_text(goal)));
+  for (const TaskGoal& goal : course.parts()[course.part()].task.goals())
+    goals.push_back(text("({})", script::to_text(goal.condition)));
   const std::string until_solved = text("until {} within 24h", joined(goals, " and "));
   play_again(course, {command_of_line(text("step {}", kSmallClicks))});
   // While a timer is pending, a click is StepPress's 20,000 steps, which is minutes of heartbeats. Variants have the
@@ -143,7 +143,7 @@ std::vector<TestAttempt> default_attempts(const LabProgress& course, const Way& 
   std::vector<TestAttempt> out{{Solution, place, solution_without(way, nullptr)},
                                {Idle, place, followed_by(way.incorrect_answers, "step 1")},
                                {Waiting, place, waits}};
-  if (part.goals.empty()) return out;
+  if (part.task.goals().empty()) return out;
   out.push_back({Stepping, place, followed_by_clicks(way.right, course)});
   return out;
 }
@@ -177,7 +177,7 @@ std::vector<TestAttempt> omissions(const Way& way) {
 
 std::optional<TestAttempt> rewound_to_goal(LabProgress course, const TestAttempt& attempt) {
   const Part& part = course.parts()[course.part()];
-  if (part.goals.empty() || !part.trials.empty()) return std::nullopt;
+  if (!part.task.is<GoalTask>()) return std::nullopt;
   TestAttempt out{TestAttempt::Kind::Rewound, attempt.place, {}};
   for (const std::string& line : attempt.lines) {
     const std::size_t from = course.session().interpreter().timeline().position();

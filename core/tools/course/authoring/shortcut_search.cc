@@ -188,7 +188,7 @@ std::optional<std::size_t> lines_to_goal(LabProgress& course, const Lines& lines
 
 std::vector<std::string> shortcut_findings(const LabProgress& course,
                                            const std::vector<TestAttempt>& attempts) {
-  if (course.parts()[course.part()].goals.empty()) return {};
+  if (course.parts()[course.part()].task.goals().empty()) return {};
   return ShortcutSearch(course, attempts).run();
 }
 

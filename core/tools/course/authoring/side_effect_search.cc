@@ -102,8 +102,8 @@ std::vector<SideEffect> permission_effects(LabProgress& start) {
   const server::VolatileState* memory = leader_memory(start);
   if (memory == nullptr) return {};
   std::string goals;
-  for (const script::Expression& one : start.parts()[start.part()].goals)
-    goals += script::to_text(one);
+  for (const TaskGoal& one : start.parts()[start.part()].task.goals())
+    goals += script::to_text(one.condition);
   std::vector<SideEffect> out;
   for (const auto& [name, user] : memory->auth.users()) {
     if (goals.find(text_literal(name)) == std::string::npos) continue;
@@ -116,10 +116,9 @@ std::vector<SideEffect> permission_effects(LabProgress& start) {
 }
 
 bool has_promise(const Part& part, std::string_view task) {
-  for (std::size_t i = 0; i < part.goals.size(); ++i) {
-    const bool is_promised =
-        promises_nothing_else(task) || promises_nothing_else(part.goal_names[i]);
-    if (is_promised && !reads_a_watch(part.goals[i])) return true;
+  for (const TaskGoal& goal : part.task.goals()) {
+    const bool is_promised = promises_nothing_else(task) || promises_nothing_else(goal.name);
+    if (is_promised && !reads_a_watch(goal.condition)) return true;
   }
   return false;
 }
@@ -133,7 +132,8 @@ std::string unnoticed_side_effect(const LabProgress& course, std::string_view ta
   LabProgress start = course;
   LabProgress solved = course;
   if (!lines_to_goal(solved, solution.lines)) return {};
-  const bool is_about_access = std::ranges::any_of(part.goals, reads_permissions);
+  const bool is_about_access =
+      std::ranges::any_of(part.task.goals(), reads_permissions, &TaskGoal::condition);
   for (const SideEffect& one :
        is_about_access ? permission_effects(start) : key_effects(start, solved)) {
     const auto evidence = script::parse_invariant(one.evidence);

@@ -45,7 +45,7 @@ Result<std::vector<std::string>> single_fault_findings(const Lab& lab) {
   TaskStarts starts(*std::move(course));
   std::vector<std::string> out;
   for (std::size_t part = 0; part < starts.lab().parts().size(); ++part) {
-    if (starts.lab().parts()[part].goals.empty()) continue;
+    if (starts.lab().parts()[part].task.goals().empty()) continue;
     auto start = starts.of(part);
     if (!start) return fail(start.error());
     std::vector<std::string> solving;

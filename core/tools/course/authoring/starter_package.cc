@@ -79,8 +79,8 @@ Result<std::string> with_fixed_count(const LabProgress& course, const Commands& 
 // What is said after a task is kept, unless it could answer one of the part's questions.
 std::string lesson_of(const Part& part, const Commands& commands) {
   std::string out;
-  if (part.goals.empty() || !part.question_points.empty()) return out;
-  for (std::size_t at = part.end; at < part.behind; ++at) {
+  if (part.task.goals().empty() || !part.questions.points.empty()) return out;
+  for (std::size_t at = part.lines.end; at < part.lines.behind; ++at) {
     if (holds_alternative<script::Say>(commands[at]->body))
       out += script::to_text(commands[at]->body) + "\n";
   }
@@ -91,7 +91,7 @@ Result<std::string> part_of(const LabProgress& course, const Part& part, const C
   std::string out;
   bool has_world = false;
   std::size_t hints = 0;
-  for (std::size_t at = part.first; at < part.turn; ++at) {
+  for (std::size_t at = part.lines.first; at < part.lines.turn; ++at) {
     const script::CommandBody& body = commands[at]->body;
     const std::string line = script::to_text(body);
     const std::string_view verb = verb_of(line);
@@ -109,7 +109,7 @@ Result<std::string> part_of(const LabProgress& course, const Part& part, const C
     if (!copied) return copied;
     out += ask == nullptr ? *copied + "\n" : question_in(*ask, course.worlds());
   }
-  for (std::size_t at = part.turn; at < part.end; ++at) {
+  for (std::size_t at = part.lines.turn; at < part.lines.end; ++at) {
     const script::Arguments* goal = script::arguments_of(commands[at]->body, "goal");
     if (goal == nullptr) continue;
     const std::string name = goal->text("TEXT");
@@ -117,7 +117,7 @@ Result<std::string> part_of(const LabProgress& course, const Part& part, const C
                 name.empty() ? "" : " as " + name);
   }
   out += lesson_of(part, commands);
-  if (!part.faulty_line.empty()) out += text("faulty-line {}\n", part.faulty_line);
+  if (!part.task.faulty_line.empty()) out += text("faulty-line {}\n", part.task.faulty_line);
   return out;
 }
 

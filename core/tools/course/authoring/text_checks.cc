@@ -73,8 +73,9 @@ class TextChecker {
       : part_(part), commands_(commands) {}
 
   std::vector<std::string> run() {
-    for (std::size_t at = part_.first; at < part_.behind; ++at) take_facts(commands_[at]->body);
-    for (std::size_t at = part_.first; at < part_.behind; ++at) {
+    for (std::size_t at = part_.lines.first; at < part_.lines.behind; ++at)
+      take_facts(commands_[at]->body);
+    for (std::size_t at = part_.lines.first; at < part_.lines.behind; ++at) {
       place_ = commands_[at]->place;
       look_at(commands_[at]->body);
     }
@@ -129,10 +130,12 @@ class TextChecker {
     const script::Arguments* task = script::arguments_of(body, "task");
     if (task == nullptr) return;
     look_at_text(task->text("TEXT"), kMaxTaskWords);
-    if (part_.hints.size() != kHintsPerTask)
-      add(text("expected {} hints for this task, found {}", kHintsPerTask, part_.hints.size()));
-    if (part_.goals.size() > kMaxGoals) {
-      add(text("expected at most {} goals for this task, found {}", kMaxGoals, part_.goals.size()));
+    if (part_.task.hints.size() != kHintsPerTask)
+      add(text("expected {} hints for this task, found {}", kHintsPerTask,
+               part_.task.hints.size()));
+    if (part_.task.goals().size() > kMaxGoals) {
+      add(text("expected at most {} goals for this task, found {}", kMaxGoals,
+               part_.task.goals().size()));
     }
   }
 

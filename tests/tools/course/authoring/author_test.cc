@@ -164,8 +164,8 @@ TEST_F(Author, AStudentCopyHasNoAnswersAndItsPartsStartFromTheOriginalsStates) {
     ASSERT_TRUE(whole->begin(part, [](const LabScene&) {}));
     EXPECT_EQ(given->session().interpreter().world().digest(),
               whole->session().interpreter().world().digest());
-    EXPECT_FALSE(given->parts()[part].has_way);
-    EXPECT_EQ(given->parts()[part].goals.size(), whole->parts()[part].goals.size());
+    EXPECT_FALSE(given->parts()[part].task.has_solution);
+    EXPECT_EQ(given->parts()[part].task.goals().size(), whole->parts()[part].task.goals().size());
   }
   EXPECT_EQ(zip_of(*files), zip_of(*starter_of(lab_, "anna")));
   EXPECT_EQ(zip_of(*files).substr(0, 4), "PK\x03\x04");

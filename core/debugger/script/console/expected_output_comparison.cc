@@ -1,7 +1,6 @@
 #include "script/console/expected_output_comparison.h"
 
 #include <algorithm>
-#include <optional>
 #include <set>
 #include <string>
 
@@ -77,23 +76,10 @@ Matched match_next(const Matched& before, const PrintedLine& found,
   return out;
 }
 
-// Orrery 0.4.0 printed an error after `cancel`, and scripts of that time expect it.
-std::optional<ScriptBlock> without_false_cancel(ScriptBlock block,
-                                                const std::vector<Piece>& pieces) {
-  const std::string first = text("watch was canceled ({})", wire_text(Errc::FutureRev));
-  const auto at = std::ranges::find(block.expected, first);
-  const auto has_it = [&](const Piece& piece) { return piece.text.starts_with(first); };
-  if (block.expected.end() - at < 2 || std::ranges::any_of(pieces, has_it)) return std::nullopt;
-  block.expected.erase(at, at + 2);
-  return block;
-}
-
 }  // namespace
 
 Result<void> compare_except_prose(std::string_view file, const ScriptBlock& block,
                                   const std::vector<Piece>& pieces) {
-  if (const auto current = without_false_cancel(block, pieces))
-    return compare_except_prose(file, *current, pieces);
   Matched matched{0};
   for (const Piece& piece : pieces) {
     if (piece.kind != Piece::Kind::Output && piece.kind != Piece::Kind::Error) continue;

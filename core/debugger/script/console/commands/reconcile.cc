@@ -4,7 +4,7 @@
 // number that the controller last saw. The pods are the keys that begin with `pod-`. A pass keeps no state. Its writes
 // are ordinary transactions of the informer's client, each recorded as its own line, so a saved run replays without it.
 //   from: Kubernetes pkg/controller/replicaset (syncReplicaSet); apiserver pkg/storage/etcd3 (Create, GuaranteedUpdate)
-//   differs: there is no API server and no work queue. The user decides when a pass runs.
+//   differs: Orrery's Kubernetes controller has no API server or work queue. The user decides when it runs.
 #include <algorithm>
 #include <array>
 #include <optional>

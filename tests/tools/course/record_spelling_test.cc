@@ -49,6 +49,19 @@ TEST(RecordSpelling, OldWordsAreConvertedAndTheAttemptStaysIntactWhenItIsSavedAg
   }
 }
 
+TEST(RecordSpelling, ARecordThatRelease045WroteKeepsItsChecksumAndItsEnd) {
+  const std::string stored =
+      "# Lab: a\n\n# Part 1\n# Worlds: \n# Release: 0.4.5\n# Edition: 3\n"
+      "# End: 220 cd98a324 d94a9ef7\n# Checksum: 6c11c39f1d6eb66a\n"
+      "answer 1) revision `2`\nanswer 1) revision `2`\nprint n1.consistent\nclaims\n"
+      "put n1.consistent quirks\nput hello world1\nprint n1.consistent\n";
+  const Attempt attempt = read_record("record", stored).value().labs.at("a").at(0).attempts.at(0);
+
+  EXPECT_EQ(integrity_of(0, attempt), Integrity::Intact);
+  EXPECT_TRUE(attempt.has_its_lines());
+  EXPECT_TRUE(attempt.led_to("220 cd98a324"));
+}
+
 TEST(RecordSpelling, ConvertingDoesNotHideAnEdit) {
   EXPECT_EQ(integrity_in(script_with("other")), Integrity::Edited);
   EXPECT_EQ(integrity_in(json_with("other")), Integrity::Edited);

@@ -18,6 +18,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/misplaced_flags.h"
+#include "script/console/syntax/old_spellings.h"
 #include "script/console/syntax/parser.h"
 #include "server/membership/membership.h"
 #include "server/membership/peer_urls.h"
@@ -386,14 +387,22 @@ Result<sim::Submit> parse_submission(std::string_view text_form, const sim::Worl
     if (!external_client) return fail(external_client.error());
     return sim::Submit{.client = client, .command = std::move(*external_client)};
   }
-  const auto command = parse_command_text("", text_form.substr(blank + 1));
+  const std::string_view stored = text_form.substr(blank + 1);
+  const std::string line = in_current_spelling(stored);
+  const auto command = parse_command_text("", line);
   if (!command) return fail(Errc::Syntax, command.error().detail);
   if (!is_submission(command->body)) {
     return fail(Errc::Syntax,
                 text("{}: expected a client command, such as put or get", excerpt(text_form)));
   }
   auto submit = submitted(get<PlainCommand>(command->body), world);
-  if (submit) submit->client = client;
+  if (!submit) return submit;
+  submit->client = client;
+  // A client keeps its command line, so the run's digests cover the words as they were stored.
+  const auto keep_words = [&](auto& one) {
+    if constexpr (requires { one.line; }) one.line = std::string(stored);
+  };
+  if (line != stored) visit(keep_words, submit->command);
   return submit;
 }
 

@@ -214,7 +214,7 @@ TEST(LineDebugger, ALineOfAFormerFileLeadsToItsCodeOnlyOnTheServerOfAStoredAttem
     ASSERT_TRUE(place) << one.path << ": " << place.error().detail;
   }
   const auto trigger_in = [](std::uint32_t model) {
-    sim::Config config;
+    sim::WorldConfig config;
     config.settings.set_model(model);
     const Command command = parse_command_text("", "break commit.cc:27 false").value();
     return trigger_of(sim::World(config), *arguments_of(command.body, "break"));

@@ -74,7 +74,7 @@ class Work:
         if has_checks and (home / JOURNAL).is_file():
             record = Journal(home).as_record(record)
             self.record = json.dumps(record).encode()
-        if student.id and "format" in record:
+        if student.id and ("format" in record or not record):
             # It may have been given after the work. In records of old it says whose worlds they are.
             self.record = json.dumps({**record, "student": student.id}).encode()
         self.recorded = set(OF_LAB.findall(self.record.decode("utf-8", "replace") + json.dumps([*record], ensure_ascii=False)))

@@ -120,6 +120,15 @@ class Graded(Case):
             table = subprocess.run(command, capture_output=True, text=True, check=True).stdout
             self.assertRegex(table, rf"Anna .*\b{points} of 13")
 
+    async def test_a_student_who_did_nothing_is_exported_under_their_id(self) -> None:
+        await self.come("Student A")
+        self.roster.set_id(self.roster.students[0], "a@example.org")
+        for way in ("moodle", "canvas"):
+            made = await self.web.post(f"{self.teacher}/back/{way}?lab=first-watch")
+            file = await self.web.get(f"{self.teacher}/{(await made.json())['file']}")
+            row = list(csv.reader(io.StringIO((await file.read()).decode())))[-1]
+            self.assertLessEqual({"a@example.org", "0"}, set(row), way)
+
     async def test_results_and_exports_have_one_total(self) -> None:
         await self.come("Zoë")
         self.roster.set_id(self.roster.students[0], "zoe@example.org")

@@ -1,6 +1,6 @@
 # These tests compile nothing, so they are how the short run of tests/run reaches the upper layers.
 set(programs ORRERY=$<TARGET_FILE:orrery>)
-set(suites terminal typed_text pasted_text line_meaning etcd_behavior timed_faults searches teaching manual)
+set(suites terminal typed_text pasted_text line_meaning etcd_behavior timed_faults searches teaching rosters manual)
 list(APPEND suites connections etcdctl_commands)
 if(ORRERY_GUI)
   list(APPEND programs ORRERY_GUI=$<TARGET_FILE:orrery-gui>)

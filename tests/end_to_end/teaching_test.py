@@ -1,6 +1,5 @@
 """Writes labs and grades classes as a teacher does."""
 
-import csv
 import re
 
 import pytest
@@ -118,58 +117,6 @@ def test_a_shared_script_keeps_its_narration_as_text(orrery, tmp_path):
     assert re.search("&lt;b&gt;租约.*Mark: ready.*How many keys.*<details>.*None yet", narration, re.DOTALL)
     orrery("share", "talk.crank", "--text", "--anonymize")
     assert "租约" not in (tmp_path / "talk.html").read_text("utf-8")
-
-
-@pytest.fixture
-def export(orrery, tmp_path):
-    def run(kind, roster, *files):
-        for name in files:
-            file = tmp_path / "class" / name
-            file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_text("# Lab: first-watch\n\n# Part 1\nput hello world1\n")
-        (tmp_path / "roster.csv").write_text(roster)
-        orrery("grade", 1, "--class", "class", "--roster", "roster.csv", f"--{kind}", "out.csv")
-        return list(csv.reader((tmp_path / "out.csv").read_text("utf-8-sig").splitlines()))[1:]
-
-    return run
-
-
-def test_a_rosters_ids_reach_every_export(export):
-    roster = "First name,Last name,ID number,Email address\nAnna Maria,Smith,7001,a@example.org\n"
-    assert [row[:2] for row in export("csv", roster, "Anna Smith.record")] == [["Anna Smith", "7001"]]
-    assert export("moodle", roster)[0][0] == "a@example.org"
-    canvas = 'Student,ID,SIS User ID,SIS Login ID,Section\n"Smith, Anna",4711,7001,asmith,A\n'
-    assert export("canvas", canvas)[1][1:4] == ["4711", "7001", "asmith"]
-
-
-def test_a_record_with_another_students_id_is_reported(export, tmp_path):
-    (tmp_path / "class").mkdir()
-    (tmp_path / "class/Anna Smith.record").write_text("# Lab: first-watch\n# Student: 7002\n\n# Part 1\nput hello world1\n")
-    rows = export("csv", "Name,ID number\nAnna Smith,7001\nBen Jones,7002\n")
-    assert "has the ID of" in " ".join(rows[0])
-
-
-def test_ids_under_unknown_headings_are_found_by_their_cells(export):
-    roster = "№;Фамилия;Имя;Год;Номер;Почта\n"
-    roster += "1;Первый;Студент;2026;00417;y@example.org\n2;Второй;Студент;2026;00418;i@example.org\n"
-    assert sorted(row[1] for row in export("csv", roster, "Студент Первый.record")) == ["00417", "00418"]
-    assert export("moodle", roster)[0][0] == "y@example.org"
-
-
-def test_an_absent_student_has_no_points_of_the_same_total(export):
-    present, absent = export("csv", "Name\nStudent A\nStudent B\n", "Student A.record")
-    assert absent[2:4] == ["0", present[3]]
-
-
-def test_a_download_from_blackboard_is_matched_by_user_names(export):
-    files = [f"Lab_1_{user}_attempt_2026-10-01-10-00-00_my_lab.record" for user in ("asmith", "b_jones")]
-    rows = export("csv", "Last Name,First Name,Username,Student ID\nSmith,Anna,asmith,7001\nJones,Bob,b_jones,7002\n", *files)
-    assert [row[:2] for row in rows] == [["asmith", "7001"], ["b_jones", "7002"]]
-
-
-def test_surnames_under_an_unknown_heading_are_kept(export):
-    rows = export("csv", "Nome,Sloinne,Email\nAna,Silva,a@example.org\nRui,Costa,r@example.org\n", "Ana Silva.record")
-    assert [row[0] for row in rows] == ["Ana Silva", "Rui Costa"]
 
 
 LEASES = """quietly cluster 1 --seed 1

@@ -79,6 +79,7 @@ struct GradeOptions {
   std::string moodle;  // grade files in the import formats of Moodle and Canvas
   std::string canvas;
   std::string roster;
+  std::string roster_encoding;
   std::string gradescope;  // results.json
   std::string junit;
   std::string count;  // "record", "code" or "both"; empty = whatever was submitted

@@ -30,7 +30,8 @@ const std::vector<HelpRow> kHelp{
     {"lab new", "NAME"},
     {"lab starter", "LAB TO --student --for --github"},
     {"grade",
-     "LAB FILE --json --student --class --csv --html --roster --moodle --canvas --feedback --whole "
+     "LAB FILE --json --student --class --csv --html --roster --roster-encoding --moodle --canvas "
+     "--feedback --whole "
      "--gradescope --junit --count --credit --see --save --build --page --allow-unconfined"},
     {"ask", "QUESTION"},
     {"console", "WHAT --trust"},

@@ -30,6 +30,16 @@ std::string caveats_of(const std::string& file, const course::Gradebook& book) {
          listed_under("Check before importing " + file, book.warnings);
 }
 
+std::string how_to_decide(const course::Download& download) {
+  const auto is_doubtful = [](const course::StudentSubmission& one) {
+    return !one.owner.doubt.empty();
+  };
+  if (std::ranges::none_of(download.students, is_doubtful)) return {};
+  return "\nSome submissions are credited to nobody. To decide whose they are, add a column\n"
+         "\"Submission\" to the roster, write the submission's name in the row of each student\n"
+         "who gets its points, and grade again with --roster.\n";
+}
+
 bool is_classroom_folder(const std::string& folder) {
   return platform::file_exists(folder + "/class.json") &&
          (platform::folder_exists(folder + "/seats") ||
@@ -99,7 +109,7 @@ Result<course::Download> class_download(const GradeOptions& options,
   }
   if (!download->students.empty()) {
     if (options.roster.empty()) return download;
-    const auto notes = course::add_roster(*download, options.roster);
+    const auto notes = course::add_roster(*download, options.roster, options.roster_encoding);
     if (!notes) return fail(notes.error());
     for (const std::string& note : *notes) err(text("orrery: {}\n", note));
     return download;
@@ -138,10 +148,11 @@ int write_class_outputs(const GradeOptions& options, const course::Download& dow
   if (!written) return stopped(written.error());
   const std::string_view source = course::platform_name(download.platform);
   out(without_controls(
-      text("{}\n{}{}{}{}{}{}", title, course::table_of(rows),
+      text("{}\n{}{}{}{}{}{}{}", title, course::table_of(rows),
            source.empty() ? "" : text("Students were identified by {}'s file names.\n", source),
            outputs.summary, listed_under("Files of no student", download.unassigned),
-           caveats_of(options.moodle, moodle), caveats_of(options.canvas, canvas))));
+           caveats_of(options.moodle, moodle), caveats_of(options.canvas, canvas),
+           how_to_decide(download))));
   return kHolds;
 }
 

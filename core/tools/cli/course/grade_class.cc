@@ -35,6 +35,8 @@ class FeedbackPages {
   void keep(std::size_t at, const GradedSubmission& graded) const {
     // A student who has submitted nothing has no place in the download.
     if (options_.feedback.empty() || owners_[at].place.empty()) return;
+    // A platform would give the page to whoever has the number in its path.
+    if (!owners_[at].doubt.empty() && options_.feedback.ends_with(".zip")) return;
     auto course = course::LabProgress::open(
         options_.what, options_.student.empty() ? graded.record.worlds() : options_.student);
     if (course && !graded.grade.parts.empty() && course->edition() != graded.grade.edition) {

@@ -5,6 +5,7 @@
 
 #include "base/strings/markup.h"
 #include "base/text.h"
+#include "course/gradebook/student_name.h"
 #include "exporter/csv.h"
 
 namespace orrery::course {
@@ -64,7 +65,15 @@ std::string name_cell(const CohortRow& row) {
 
 // An import would give one person the points of whichever of these rows comes last.
 bool is_shared_id(const std::vector<CohortRow>& rows, const std::string& student) {
-  return !student.empty() && std::ranges::count(rows, student, &CohortRow::student) > 1;
+  const std::string id = folded_id(student);
+  const auto id_of = [](const CohortRow& row) { return folded_id(row.student); };
+  return !id.empty() && std::ranges::count(rows, id, id_of) > 1;
+}
+
+// Leaves the row out if the teacher has yet to decide whose it is.
+bool withholds(Gradebook& book, const CohortRow& row, const Owner& owner) {
+  if (!owner.doubt.empty()) book.left_out.push_back(text("{}: {}", row.name, owner.doubt));
+  return !owner.doubt.empty();
 }
 
 std::string shared_id_reason(const CohortRow& row) {
@@ -77,6 +86,7 @@ Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector
                                            "Last modified (grade)", "Feedback comments"})};
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const CohortRow& row = rows[i];
+    if (withholds(out, row, owners[i])) continue;
     if (owners[i].platform != Platform::Moodle || owners[i].id.empty()) {
       out.left_out.push_back(row.name + ": the file names contain no Moodle participant ID");
       continue;
@@ -93,7 +103,8 @@ Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector
 // For the gradebook's import, which finds students by one column.
 Gradebook moodle_by_student(std::vector<CohortRow> rows, const std::vector<Owner>& owners) {
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    if (!owners[i].listed.mail.empty()) rows[i].student = owners[i].listed.mail;
+    const Owner& owner = owners[i];
+    if (owner.doubt.empty() && !owner.listed.mail.empty()) rows[i].student = owner.listed.mail;
   }
   const auto count_of = [&](const auto& is_so) {
     return std::ranges::count_if(rows, is_so, &CohortRow::student);
@@ -102,7 +113,9 @@ Gradebook moodle_by_student(std::vector<CohortRow> rows, const std::vector<Owner
   const std::string_view column = by_mail ? "Email address" : "ID number";
   Gradebook out{.csv = exporter::csv_line({std::string(column), "Full name", "Grade",
                                            "Maximum Grade", "Feedback comments"})};
-  for (const CohortRow& row : rows) {
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const CohortRow& row = rows[i];
+    if (withholds(out, row, owners[i])) continue;
     const bool is_known = by_mail ? is_mail(row.student) : is_number(row.student);
     if (!row.error.empty()) {
       out.left_out.push_back(text("{}: {}", row.name, row.error));
@@ -139,6 +152,8 @@ std::vector<CohortRow> with_roster_ids(std::vector<CohortRow> rows,
                                        const std::vector<Owner>& owners) {
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const RosterIds& ids = owners[i].listed;
+    if (!owners[i].doubt.empty()) rows[i].notes += text("Not credited: {}\n", owners[i].doubt);
+    if (!owners[i].doubt.empty() || owners[i].is_assigned) rows[i].student.clear();
     if (!ids.number.empty() || !ids.mail.empty()) {
       rows[i].student = ids.number.empty() ? ids.mail : ids.number;
     } else if (rows[i].student.empty()) {
@@ -164,6 +179,7 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
       exporter::csv_line({"    Points Possible", "", "", "", "", std::to_string(max_points(rows))});
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const CohortRow& row = rows[i];
+    if (withholds(out, row, owners[i])) continue;
     if (!row.error.empty()) {
       out.left_out.push_back(text("{}: {}", row.name, row.error));
       continue;

@@ -29,7 +29,8 @@ Gradebook moodle_gradebook(const std::vector<CohortRow>& rows, const std::vector
 Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow>& rows,
                            const std::vector<Owner>& owners);
 
-// Puts the roster's ID in place of the one that each student typed. Compare submissions first, which needs that one.
+// Puts the roster's ID in place of the one that each student typed, or notes why nobody is credited. Compare
+// submissions first, which needs the typed one.
 std::vector<CohortRow> with_roster_ids(std::vector<CohortRow> rows,
                                        const std::vector<Owner>& owners);
 

@@ -12,6 +12,7 @@
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/gradebook/student_name.h"
 #include "script/language/text/command_tokens.h"
 
 namespace orrery::course {
@@ -80,6 +81,25 @@ std::optional<Attribution> of_moodle(const Pieces& path, std::size_t at) {
   return std::nullopt;
 }
 
+// "Group A", "Team3", and the default group, which has no number.
+bool is_group_name(const std::string& name) {
+  return std::ranges::any_of(folded_words(name), [](const std::string& word) {
+    return is_one_of(
+        word.substr(0, word.find_first_of("0123456789")),
+        {"group", "team", "pair", "gruppe", "standardgruppe", "groupe", "equipe", "binome", "grupo",
+         "equipo", "gruppo", "groep", "grupa", "grupp", "\u0433\u0440\u0443\u043f\u043f\u0430"});
+  });
+}
+
+// An assignment takes the submissions of groups or of participants, and Moodle numbers the two separately.
+void doubt_groups(PlatformReading& reading) {
+  const auto is_group = [](const auto& file) { return file && is_group_name(file->owner.name); };
+  if (std::ranges::none_of(reading.files, is_group)) return;
+  for (auto& file : reading.files) {
+    if (file) file->owner.doubt = "it seems to be a group's, and a group is no participant";
+  }
+}
+
 Candidate as_moodle(const std::vector<Pieces>& paths) {
   Candidate out{.reading = {.platform = Platform::Moodle, .is_certain = true}};
   for (const Pieces& path : paths) {
@@ -89,6 +109,7 @@ Candidate as_moodle(const std::vector<Pieces>& paths) {
       if (file) out.depth = at;
     }
   }
+  doubt_groups(out.reading);
   return out;
 }
 

@@ -33,6 +33,9 @@ struct Owner {
   // The prefix of a feedback file's path, such as "Anna Smith_12_assignsubmission_file/".
   std::string place = {};
   RosterIds listed = {};
+  // Why the exports have no grade for this row until the teacher decides; empty if they have one.
+  std::string doubt = {};
+  bool is_assigned = false;  // by the teacher, so the ID in the record may be another student's
 
   friend bool operator==(const Owner&, const Owner&) = default;
 };

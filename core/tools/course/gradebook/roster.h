@@ -9,10 +9,11 @@
 
 namespace orrery::course {
 
-// Adds an empty submission for each student of the roster who has none, and a note to each submission of no such
-// student. Only a student's own names and IDs are compared, and a doubtful submission is noted and left unmatched.
-// The file is a table in CSV, or has one name, e-mail address or student number per line.
+// Gives each submission the IDs of its student or else a doubt (roster_match.h), and adds an empty submission for each
+// student who has none. The file is a table in CSV, or has one name, e-mail address or student number per line.
+// `encoding` is one of iconv's; empty = UTF-8, or UTF-16 with a byte-order mark.
 // Returns notes on what was assumed about the file. Errors: it cannot be read, is ambiguous, or names no student.
-Result<std::vector<std::string>> add_roster(Download& download, const std::string& file);
+Result<std::vector<std::string>> add_roster(Download& download, const std::string& file,
+                                            const std::string& encoding = {});
 
 }  // namespace orrery::course

@@ -25,7 +25,8 @@ enum class RosterColumn : std::uint8_t {
   LastName,
   Id,
   Identifier,
-  Login
+  Login,
+  Submission
 };
 using RosterColumns = std::vector<RosterColumn>;
 
@@ -55,6 +56,7 @@ constexpr auto kRosterHeadings = std::to_array<std::pair<RosterColumn, std::stri
     {RosterColumn::Login,
      "username login loginid loginname userid netid account benutzername sisloginid github "
      "githubusername"},
+    {RosterColumn::Submission, "submission"},
 });
 
 // What spreadsheets and Canvas put in the column of names.
@@ -240,6 +242,7 @@ class RosterReader {
         ++count;
       }
       if (2 * count <= rows_.size() || cells.size() < count) continue;
+      if (columns_[column] == RosterColumn::Submission) continue;
       if (columns_[column] != RosterColumn::Other) return;
       if (!is_about_others(headings_[column])) found = std::min(found, column);
     }
@@ -323,6 +326,7 @@ class RosterReader {
       if (identifies && !row.cell(i).empty()) out.identifiers.push_back(row.cell(i));
       if (is_name_column(columns_[i])) out.names.push_back(row.cell(i));
     }
+    out.submission = cell_under(RosterColumn::Submission, row);
     if (out.owner.name.empty() && !out.identifiers.empty())
       out.owner.name = out.identifiers.front();
     const std::string id = cell_under(RosterColumn::Id, row);

@@ -17,6 +17,7 @@ struct RosterEntry {
   Owner owner = {};  // its platform is None unless the ID has the form of a platform's export
   std::vector<std::string> identifiers = {};  // e-mail addresses, logins and student numbers
   std::vector<std::string> names = {};        // the cells with the student's name, or a part of it
+  std::string submission = {};                // the one that the teacher has given this student
 };
 
 struct RosterTable {

@@ -77,6 +77,14 @@ std::vector<std::string> folded_words(std::string_view name) {
   return words_of_name(name, "");
 }
 
+std::string folded_id(std::string_view id) {
+  std::string out(trimmed(id));
+  std::ranges::transform(out, out.begin(), lower_case);
+  if (out.size() > 1 && std::ranges::all_of(out, is_digit))
+    out.erase(0, std::min(out.find_first_not_of('0'), out.size() - 1));
+  return out;
+}
+
 // "Smith, Anna" is "Anna Smith" in Moodle's file names and "smithanna" in those of Canvas.
 StudentName::StudentName(std::string_view name) : words_(folded_words(name)), written_(name) {
   std::ranges::sort(words_);
@@ -95,8 +103,23 @@ StudentName::StudentName(std::string_view name) : words_(folded_words(name)), wr
 
 bool StudentName::overlaps(const StudentName& other) const {
   return std::min(words_.size(), other.words_.size()) > 1 &&
-         (std::ranges::includes(words_, other.words_) ||
-          std::ranges::includes(other.words_, words_));
+         (has_words_of(other) || other.has_words_of(*this));
+}
+
+bool StudentName::has_words_of(const StudentName& other) const {
+  return !other.words_.empty() && std::ranges::includes(words_, other.words_);
+}
+
+bool StudentName::is_short_for(const StudentName& other) const {
+  std::vector<std::string> left = other.words_;
+  // From the last word on, so that "a" does not take the word that "anna" needs.
+  for (std::size_t i = words_.size(); i-- > 0;) {
+    const auto is_begun = [&](const std::string& one) { return one.starts_with(words_[i]); };
+    const auto found = std::ranges::find_if(left, is_begun);
+    if (found == left.end()) return false;
+    left.erase(found);
+  }
+  return !words_.empty();
 }
 
 StudentName::Likeness StudentName::likeness(const StudentName& other) const {

@@ -467,6 +467,7 @@ std::vector<StudentSubmission> split_by_student(const Owned& owned) {
       return one.kind == WorkKind::Record && one.student != student;
     });
     own.owner.id.clear();
+    own.owner.doubt.clear();
     if (!student.empty()) own.owner.name += text(" ({})", student);
     own.owner.place += text("{}-", out.size() + 1);
     out.push_back(submission_of(own));

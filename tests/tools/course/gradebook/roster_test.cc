@@ -21,9 +21,9 @@ class Roster : public testing::Test {
     const std::string file = folder_.folder() + "/list";
     EXPECT_TRUE(platform::write_file(file, roster));
     download_ = {.platform = owner.platform, .students = {{.owner = owner}}};
-    const auto notes = add_roster(download_, file);
+    const auto notes = add_roster(download_, file, encoding_);
     if (!notes) return notes.error().detail;
-    notes_ = joined(*notes, "\n") + joined(download_.students.front().unread, "\n");
+    notes_ = joined(*notes, "\n") + download_.students.front().owner.doubt;
     std::vector<std::string> names;
     names.reserve(download_.students.size());
     for (const StudentSubmission& one : download_.students) names.push_back(one.owner.name);
@@ -33,6 +33,7 @@ class Roster : public testing::Test {
   platform::TempDirectory folder_;
   Download download_;
   std::string notes_;
+  std::string encoding_;
 };
 
 TEST_F(Roster, OnlyStudentsGetRows) {
@@ -55,22 +56,31 @@ TEST_F(Roster, OnlyStudentsGetRows) {
   }
 }
 
-TEST_F(Roster, ANameIsFoundInAnySpellingAndEncoding) {
+TEST_F(Roster, ANameIsFoundInAnySpelling) {
   const std::string jose = "Jos\u00e9 M\u00fcller";
   const std::vector<std::pair<std::string, std::string>> spellings{
-      {jose, "Jos\xe9 M\xfcller"},
-      {jose, "Jos\x8e M\x9fller"},
       {jose, "M\u00dcLLER, JOS\u00c9"},
       {jose, "Jose\u0301 Mu\u0308ller"},
       {jose, "Jose Mueller"},
-      {"\u0141ukasz O'Neil", "\xa3ukasz O\x92Neil"},
-      {"\u042e\u0440\u0438\u0438\u0306", "\xde\xd0\xc8\xc9"},
-      {"\u5f20\u4f1f", "\xd5\xc5\xce\xb0"},
+      {"\u0141ukasz O'Neil", "\u0141ukasz O\u2019Neil"},
+      {"\u042e\u0440\u0438\u0438\u0306", "\u042e\u0420\u0418\u0419"},
       {"\u1100\u1175\u11b7", "\uae40"},
       {"smithanna", "Anna Smith"}};
   for (const auto& [submitted, listed] : spellings)
     EXPECT_EQ(rows("Name\r\n" + listed + "\r\n", {.name = submitted}), submitted);
-  EXPECT_EQ(rows("Name\nAnna Smith\nJos\xe9 M\xfcller\n"), "Anna Smith|" + jose);
+}
+
+TEST_F(Roster, AnEncodingIsGivenAndNeverGuessed) {
+  using testing::HasSubstr;
+  const std::string roster = "Name\r\nAnna Smith\r\nJos\xe9 M\xfcller\r\n";
+  EXPECT_THAT(rows(roster), testing::AllOf(HasSubstr("list:3: "), HasSubstr("--roster-encoding")));
+  EXPECT_EQ(rows(std::string("\xff\xfeL\0i\0\r\0\n\0", 10)), "Anna Smith|Li");
+  encoding_ = "WINDOWS-1252";
+  EXPECT_EQ(rows(roster), "Anna Smith|Jos\u00e9 M\u00fcller");
+  encoding_ = "GBK";
+  EXPECT_EQ(rows("Name\n\xd5\xc5\xce\xb0\n"), "Anna Smith|\u5f20\u4f1f");
+  encoding_ = "WINDOWS";
+  EXPECT_THAT(rows(roster), HasSubstr("not text in the encoding"));
 }
 
 TEST_F(Roster, SimilarStudentsKeepTheirOwnRows) {
@@ -78,7 +88,7 @@ TEST_F(Roster, SimilarStudentsKeepTheirOwnRows) {
   EXPECT_EQ(notes_, "");
   EXPECT_EQ(rows("Name,Email\nAnna Smith,a@x\nAnna Smith,b@x\n"),
             "Anna Smith|Anna Smith|Anna Smith");
-  EXPECT_THAT(notes_, testing::HasSubstr("(line 3), and was counted for neither"));
+  EXPECT_THAT(notes_, testing::HasSubstr("fits both"));
   EXPECT_EQ(download_.students.front().owner.listed, RosterIds());
 }
 

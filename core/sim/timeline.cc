@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "sim/checkpoint_spacing.h"
 #include "sim/replay.h"
+#include "sim/students_code.h"
 
 namespace orrery::sim {
 namespace {
@@ -58,6 +59,10 @@ Timeline::Timeline(WorldConfig config, World start)
   checkpoints_[0].put(0, world_);
 }
 
+[[gnu::weak]] bool has_students_code() {
+  return false;
+}
+
 Action Timeline::action_at(BranchId branch, std::size_t index) const {
   while (index < branches_[branch].fork) branch = branches_[branch].parent;
   return branches_[branch].actions[index - branches_[branch].fork];
@@ -79,7 +84,7 @@ Result<void> Timeline::perform(const Action& action, std::vector<std::string>* n
   } catch (const ContractViolation& violation) {
     world_ = past ? *past : world_at(position_);
     return fail(Errc::Internal,
-                text("internal error in Orrery; the step was undone: {}", violation.what()));
+                text("{}; the step was undone: {}", whose_error(), violation.what()));
   }
   if (past) {
     std::swap(world_, *past);

@@ -48,6 +48,13 @@ def test_a_wrong_function_earns_less_than_the_solution(orrery, labs, tmp_path):
     assert "kept is [2, 3], but should be [3]" in seen
 
 
+def test_a_dangling_reference_is_shown_at_the_students_lines(orrery, labs, tmp_path):
+    solution = (labs / "09-watcher-groups/key/catch_up.cc").read_text()
+    (tmp_path / "catch_up.cc").write_text(solution.replace("const PendingSend next", "const PendingSend& next"))
+    seen = orrery("grade", 9, "catch_up.cc", status=1)
+    assert re.search(r"uses memory that was freed, in line \d+: `.*next\.who.*freed in line \d+: `round", " ".join(seen.split()))
+
+
 def test_a_failed_unit_case_says_that_its_run_is_another_test(orrery, labs):
     assert "a separate test" in orrery("grade", 3, labs / "03-voting/key/wrong/vote-no-logs.cc", status=1)
 

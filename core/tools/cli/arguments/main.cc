@@ -20,6 +20,7 @@
 #include "platform/sandbox/filesystem_jail.h"
 #include "script/console/syntax/command.h"
 #include "serve/etcd/etcd.h"
+#include "sim/students_code.h"
 
 namespace orrery::cli {
 
@@ -73,6 +74,10 @@ void add_grade_outputs(CLI::App* command, GradeOptions& options) {
   command->add_option(
       "--roster", options.roster,
       "With --class: a list of the students, so that those who submitted nothing get a row too");
+  command
+      ->add_option("--roster-encoding", options.roster_encoding,
+                   "The roster's encoding, such as WINDOWS-1252 or GBK (default: UTF-8)")
+      ->needs("--roster");
   command->add_option("--moodle", options.moodle,
                       "With --class: write a grade file to import into Moodle");
   command->add_option("--canvas", options.canvas,
@@ -134,7 +139,8 @@ void add_grade(ProgramCommands& all, const std::string& program) {
   add_grade_outputs(command, options);
   command->add_option("--see", options.see,
                       "Number of a failed check in the grade report. Opens the console on the "
-                      "simulation run in which your code failed that check");
+                      "simulation run in which your code failed that check. A C++ function first "
+                      "runs under AddressSanitizer");
   command->add_option("--save", options.save,
                       "Directory in which to save one simulation run for each failed check");
   command->add_option("--build", options.build,
@@ -510,7 +516,7 @@ int main(int argc, char** argv) {
   try {
     return orrery::platform::status_after_output(orrery::cli::run(argc, argv));
   } catch (const std::exception& error) {
-    orrery::cli::err(std::string("orrery: internal error: ") + error.what() + "\n");
+    orrery::cli::err(orrery::text("orrery: {}: {}\n", orrery::sim::whose_error(), error.what()));
     return 70;
   }
 }

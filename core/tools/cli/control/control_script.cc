@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "script/console/play_lines.h"
 #include "script/console/syntax/parser.h"
+#include "sim/students_code.h"
 
 namespace orrery::cli {
 
@@ -96,7 +97,7 @@ script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live
   } catch (const ContractViolation& violation) {
     return refused_with(
         {.code = Errc::Internal,
-         .detail = text("internal error in Orrery; the request was undone: {}", violation.what())});
+         .detail = text("{}; the request was undone: {}", sim::whose_error(), violation.what())});
   }
   live.conditions() = std::move(ahead.conditions());
   server.fast_forward(ahead.timeline(), ahead.idle());

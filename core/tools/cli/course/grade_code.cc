@@ -19,6 +19,7 @@
 #include "course/function_grader/bridge/runner.h"
 #include "course/function_grader/compiler.h"
 #include "course/function_grader/exercise_source.h"
+#include "course/function_grader/memory_errors.h"
 #include "course/function_grader/saved_failure.h"
 #include "course/function_grader/submission.h"
 #include "course/gradebook/reference_solution.h"
@@ -91,6 +92,14 @@ int no_such_run(const GradeOptions& options, const std::string& graded) {
   return stopped({Errc::NotFound, text("there is no counterexample {}: `orrery grade {} {}` lists "
                                        "the failed checks that have one",
                                        options.see, shell_word(options.what), graded)});
+}
+
+// A unit case has no run, for example, if no scenario calls the function in that way. `cause` may be empty.
+int see_without_run(const GradeOptions& options, const LostRule& lost, const std::string& cause) {
+  out(course::fitted(text("{}. {}.\n   {}\n{}\n", options.see, lost.title(), lost.why,
+                          cause.empty() ? "No simulated run shows this failure." : cause),
+                     terminal_style()));
+  return kDoesNotHold;
 }
 
 // A program's command is stored with the console's quoting, which leaves a shell's special characters bare.
@@ -266,8 +275,32 @@ bool is_run_of(const std::string& saved, const std::string& file) {
   return graded && graded->path == full_path(file);
 }
 
+// Sentences about the function's first misuse of memory, if any. `lost` is checked in full, if it is given.
+std::string memory_error_of(const GradeOptions& options, const Task& task,
+                            const std::string& source, const LostRule* lost) {
+  std::optional<std::size_t> point;
+  for (std::size_t i = 0; lost != nullptr && i < task.points.size(); ++i) {
+    if (task.points[i].rule == lost->rule) point = i;
+  }
+  const auto found = course::function_grader::find_memory_error(task, options.files.front(), source,
+                                                                {.build = options.build}, point);
+  if (!found) err(text("orrery: AddressSanitizer did not run: {}\n", found.error().detail));
+  return found.value_or("");
+}
+
+void explain_first_crash(const GradeOptions& options, const Task& task, const std::string& source,
+                         CodeGrade& grade) {
+  const auto lost = std::ranges::find_if(grade.lost, &LostRule::has_crashed);
+  if (lost == grade.lost.end()) return;
+  const std::string error = memory_error_of(options, task, source, &*lost);
+  if (!error.empty()) lost->why += " " + error;
+}
+
 // Opens the console at the first wrong call. A file that was edited after grading is replayed first.
-int see_function(const GradeOptions& options, const std::string& file, const std::string& source) {
+int see_function(const GradeOptions& options, const Task& task, const std::string& file,
+                 const std::string& source) {
+  if (const std::string error = memory_error_of(options, task, source, nullptr); !error.empty())
+    out(course::fitted(error + "\n\n", terminal_style()));
   auto run = failure_of_function(options, file, source);
   if (!run) return stopped(run.error());
   course::FileSession session;
@@ -362,7 +395,7 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
   if (!task) return stopped(task.error());
   const LostRuns runs(options, lab, (*task)->name);
   const std::string seen = runs.file(options.see);
-  if (options.see > 0 && is_run_of(seen, file)) return see_function(options, seen, *source);
+  if (options.see > 0 && is_run_of(seen, file)) return see_function(options, **task, seen, *source);
   const platform::TempDirectory scratch;
   const auto program = Executable::make(
       **task, file, *source, scratch.folder(),
@@ -372,10 +405,13 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
   prepare_runs(options, **task, *program, *source, grade);
   print_origin(course::origin_of_function(lab, (*task)->file(), {file, *source}));
   if (const auto saved = runs.save(grade); !saved) return stopped(saved.error());
+  if (options.see > grade.lost.size()) return no_such_run(options, file);
   if (options.see > 0) {
-    return has_run(grade, options.see) ? see_function(options, seen, *source)
-                                       : no_such_run(options, file);
+    if (has_run(grade, options.see)) return see_function(options, **task, seen, *source);
+    const LostRule& lost = grade.lost[options.see - 1];
+    return see_without_run(options, lost, memory_error_of(options, **task, *source, &lost));
   }
+  explain_first_crash(options, **task, *source, grade);
   const bool has_runs =
       std::ranges::any_of(grade.lost, [](const LostRule& one) { return !one.run.empty(); });
   if (has_runs && !options.page.empty() && !options.save.empty()) {
@@ -404,8 +440,10 @@ int grade_program(const GradeOptions& options, const course::Lab& lab, const std
   if (options.program.empty()) print_origin(course::origin_of_program({"start", folder}));
   if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
   if (options.see > 0) {
-    return has_run(*grade, options.see) ? see_program(options, folder, seen)
-                                        : no_such_run(options, whose_program(options));
+    if (options.see > grade->lost.size()) return no_such_run(options, whose_program(options));
+    return has_run(*grade, options.see)
+               ? see_program(options, folder, seen)
+               : see_without_run(options, grade->lost[options.see - 1], "");
   }
   out(options.json ? serialize(json_of_program(options, lab, runs, *grade)) + "\n"
                    : describe_grade(options, runs, *grade));

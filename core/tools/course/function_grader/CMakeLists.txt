@@ -4,7 +4,7 @@ orrery_library(function_grader
     log_repair_checks.cc raft_fixture.cc range_search_checks.cc submission.cc task.cc unmodified_starter.cc verdict.cc
     countdown_checks.cc permission_checks.cc restore_checks.cc save_index_checks.cc vote_checks.cc exercise_source.cc
     earlier_form.cc
-    saved_failure.cc bridge/raft_bridges.cc bridge/runner.cc bridge/service_bridges.cc bridge/store_bridges.cc
+    memory_errors.cc saved_failure.cc bridge/raft_bridges.cc bridge/runner.cc bridge/service_bridges.cc bridge/store_bridges.cc
     bridge/checker_process.cc bridge/line_recorder.cc bridge/recording_wire.cc bridge/serve_calls.cc
   USES base raft mvcc watch lease auth server sim invariants narration explain console fuzz platform course)
 

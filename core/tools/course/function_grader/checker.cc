@@ -137,7 +137,7 @@ Verdict roam(const GradedPoint& point) {
 // If there are unit cases, they decide the point and the scenario shows the consequence.
 Verdict try_all(const GradedPoint& point) {
   std::string failed_case = point.cases != nullptr ? point.cases() : "";
-  if (failed_case.empty() && point.added_cases != nullptr) failed_case = point.added_cases();
+  if (failed_case.empty() && point.added.cases != nullptr) failed_case = point.added.cases();
   if (point.cases != nullptr && failed_case.empty()) return {};
   Verdict played;
   if (!point.story.empty()) played = play(point);

@@ -45,6 +45,7 @@ struct RowCase {
 enum class Flaw : std::uint8_t {
   Missing,      // something that must stay
   Superfluous,  // keeps a revision that can no longer be read
+  Any,          // also another order, or a revision that is listed twice
 };
 
 bool has_all(const std::vector<Revision>& some, const std::vector<Revision>& required) {
@@ -56,7 +57,8 @@ std::string first_with(Flaw flaw, const KeyIndex& key, std::initializer_list<Row
   for (const auto& [at, right] : cases) {
     std::vector<Revision> kept;
     key.survivors(at, kept);
-    if (flaw == Flaw::Missing ? has_all(kept, right) : has_all(right, kept)) continue;
+    const bool is_near = flaw == Flaw::Missing ? has_all(kept, right) : has_all(right, kept);
+    if (flaw == Flaw::Any ? kept == right : is_near) continue;
     return text(
         "A key's history is {} (t marks a tombstone, and brackets enclose each generation). "
         "Expected a compaction at revision {} to keep {}, but it kept {}.",
@@ -104,6 +106,46 @@ std::string not_yet() {
   key.put({5, 0});
   std::string failure = first_with(Flaw::Superfluous, key, {{3, {}}, {4, {}}});
   return failure.empty() ? first_with(Flaw::Superfluous, KeyIndex(), {{3, {}}}) : failure;
+}
+
+// Put at 2, and then one transaction at 4, in which "p" is a put and "d" a delete.
+KeyIndex changed_at_once(std::string_view changes) {
+  KeyIndex out;
+  out.put({2, 0});
+  Revision next{4, 0};
+  for (const char change : changes) {
+    if (change == 'p') {
+      out.put(next);
+    } else {
+      (void)out.tombstone(next);
+    }
+    ++next.sub;
+  }
+  return out;
+}
+
+std::string last_put_of_a_revision() {
+  return first_with(Flaw::Missing, changed_at_once("pp"), {{4, {{4, 1}}}, {5, {{4, 1}}}});
+}
+
+std::string replaced_within_a_revision() {
+  std::string failure = first_with(Flaw::Superfluous, changed_at_once("pp"), {{4, {{4, 1}}}});
+  if (!failure.empty()) return failure;
+  return first_with(Flaw::Superfluous, changed_at_once("pd"), {{4, {{4, 1}}}});
+}
+
+std::string last_deletion_there() {
+  return first_with(Flaw::Missing, changed_at_once("d"), {{4, {{4, 0}}}});
+}
+
+std::string last_deletion_before() {
+  return first_with(Flaw::Superfluous, changed_at_once("d"), {{5, {}}});
+}
+
+std::string deleted_twice() {
+  std::string failure = first_with(Flaw::Any, changed_at_once("dpd"), {{4, {{4, 0}, {4, 2}}}});
+  if (!failure.empty()) return failure;
+  return first_with(Flaw::Any, changed_at_once("dpdp"), {{4, {{4, 0}, {4, 2}, {4, 3}}}});
 }
 
 constexpr std::string_view kValues = R"(cluster 1
@@ -165,30 +207,35 @@ std::span<const GradedPoint> survivors_points() {
           .rule = "The value that a reader sees at the revision stays",
           .says = "The value that is visible at the compaction revision is kept (requirement 1)",
           .cases = value_between,
-          .story = kValues},
+          .story = kValues,
+          .added = {5, last_put_of_a_revision}},
       GradedPoint{.rule = "Values that were replaced by then go",
                   .says = "Values that were overwritten at or before the compaction revision are "
                           "removed (requirement 3)",
                   .cases = older_values,
                   .story = kReplaced,
-                  .look = keeps_too_much},
+                  .look = keeps_too_much,
+                  .added = {5, replaced_within_a_revision}},
       GradedPoint{
           .rule = "A deletion at the revision itself stays: a watch from there must hear of it",
           .says = "A tombstone at the compaction revision is kept, because a watch from there must "
                   "receive it (requirement 2)",
           .cases = deletion_there,
-          .story = kDeletion},
+          .story = kDeletion,
+          .added = {5, last_deletion_there}},
       GradedPoint{.rule = "A key that was deleted before leaves nothing",
                   .says = "A key that was deleted before the compaction revision is removed "
                           "entirely (requirement 3)",
                   .cases = deletion_before,
                   .story = kDeletedBefore,
-                  .look = keeps_too_much},
+                  .look = keeps_too_much,
+                  .added = {5, last_deletion_before}},
       GradedPoint{.rule = "Deleted and created again in one revision: both stay",
                   .says = "If a key is deleted and created again in one revision, both records are "
                           "kept (requirements 1, 2 and 4)",
                   .cases = recreated_key,
-                  .story = kDeletion},
+                  .story = kDeletion,
+                  .added = {5, deleted_twice}},
       GradedPoint{.rule = "What comes after the revision is none of its business",
                   .says = "Revisions after the compaction revision are untouched (requirement 3)",
                   .cases = not_yet,

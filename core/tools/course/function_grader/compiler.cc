@@ -23,6 +23,15 @@ constexpr std::string_view kMain =
     "extern \"C\" int orrery_check(int, char**);\n"
     "int main(int count, char** words) { return orrery_check(count, words); }\n";
 
+// See sim/students_code.h.
+constexpr std::string_view kStudentsCode =
+    "namespace orrery::sim { bool has_students_code() { return true; } }\n";
+
+// The sandbox has no /proc, which the leak check and the quick way of recording a stack need.
+constexpr std::string_view kSanitizerSettings =
+    "extern \"C\" const char* __asan_default_options() { return \"detect_leaks=0:"
+    "detect_stack_use_after_return=1:fast_unwind_on_malloc=0:malloc_context_size=16\"; }\n";
+
 constexpr unsigned kMaxMemory = 3;           // GB per compiler process
 constexpr unsigned kMaxOutputFileMb = 1024;  // per file
 
@@ -178,6 +187,7 @@ std::vector<std::string> command_for(const Sources& sources, const Toolchain& to
                                file,
                                "-o",
                                sources.program};
+  if (sources.is_sanitized) out.insert(out.end(), {"-fsanitize=address", "-O0", "-g1"});
   add_headers(out);
   std::ranges::copy(tools.compile_flags(), std::back_inserter(out));
   // With a single --trace, only gold lists the objects inside a library.
@@ -357,7 +367,8 @@ Result<void> compile_for_page(const Sources& sources) {
   const std::string copy = platform::folder_of(sources.program) + sources.name;
   std::string why;
   for (const bool has_probes : {true, false}) {
-    const auto written = platform::write_file(copy, linked_copy(sources.name, *source, has_probes));
+    const auto written = platform::write_file(
+        copy, text("{}{}", kStudentsCode, linked_copy(sources.name, *source, has_probes)));
     if (!written) return written;
     const auto done = platform::run_limited(page_command_for(sources, copy), kCompiling,
                                             sandbox_paths_of(sources, system_compiler_folders()));
@@ -380,7 +391,9 @@ Result<void> compile(const Sources& sources, const std::string& source) {
   const std::string includes = sources.program + ".d";
   // Compiles a copy, so that files next to the student's cannot shadow the core's headers.
   const std::string copy = platform::folder_of(sources.program) + sources.name;
-  if (const auto written = platform::write_file(main, kMain); !written) return written;
+  const std::string start =
+      text("{}{}{}", kMain, kStudentsCode, sources.is_sanitized ? kSanitizerSettings : "");
+  if (const auto written = platform::write_file(main, start); !written) return written;
   if (const auto written = platform::write_file(copy, in_todays_form(source)); !written)
     return written;
   const auto done = platform::run_limited(command_for(sources, *tools, main, copy, includes),

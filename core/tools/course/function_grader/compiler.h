@@ -15,6 +15,7 @@ struct Sources {
   std::string function;  // the function that the submission must define
   std::string build;     // the folder of a finished build
   std::string program;   // the path of the executable to create
+  bool is_sanitized = false;
 };
 
 // `source` is the text of the student's file.

@@ -232,12 +232,12 @@ std::span<const GradedPoint> allows_points() {
                   .says = "A request is allowed if one range contains all its keys (requirement 2)",
                   .cases = first_misjudged<Coverage::ByOne>,
                   .story = one_range_scenario,
-                  .added_cases = first_misjudged_in_chain<Coverage::ByOne>},
+                  .added = {4, first_misjudged_in_chain<Coverage::ByOne>}},
       GradedPoint{.rule = "Several ranges cover the request",
                   .says = "Ranges that touch or overlap count together (requirement 3)",
                   .cases = first_misjudged<Coverage::BySeveral>,
                   .story = joined_scenario,
-                  .added_cases = first_misjudged_in_chain<Coverage::BySeveral>},
+                  .added = {4, first_misjudged_in_chain<Coverage::BySeveral>}},
       GradedPoint{.rule = "The request begins or ends outside",
                   .says = "A request is refused if its first or last keys lie in no range "
                           "(requirement 4)",
@@ -248,7 +248,7 @@ std::span<const GradedPoint> allows_points() {
                           "(requirement 4)",
                   .cases = first_misjudged<Coverage::Gap>,
                   .story = gap_scenario,
-                  .added_cases = first_misjudged_in_chain<Coverage::Gap>},
+                  .added = {4, first_misjudged_in_chain<Coverage::Gap>}},
       GradedPoint{.rule = "Ranges without an end",
                   .says = "A request or a range without an end includes every later key "
                           "(requirement 5)",

@@ -114,19 +114,20 @@ Result<Executable> Executable::make(const Task& task, const std::string& file,
   if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   const auto given = platform::read_file(options.given);
   const std::string code = source_text(source);
-  const bool is_strict = options.edition == 0 || options.edition >= task.strict_edition;
+  const std::uint32_t edition = options.edition == 0 ? UINT32_MAX : options.edition;
   if (is_earlier_starter(code) || (given && is_untouched(code, source_text(*given))))
-    return Executable(task, "", is_strict);
+    return Executable(task, "", edition);
   const std::string path = folder + "/judge";
   const auto done =
       compile({.file = file,
                .name = task.file(),
                .function = std::string(task.function),
                .build = options.build.empty() ? platform::build_folder() : options.build,
-               .program = path},
+               .program = path,
+               .is_sanitized = options.is_sanitized},
               code);
   if (!done) return fail(done.error());
-  return Executable(task, path, is_strict);
+  return Executable(task, path, edition);
 }
 
 CodeGrade Executable::grade() const {
@@ -154,10 +155,9 @@ CodeGrade Executable::grade() const {
       continue;
     }
     const platform::Limits limits = limits_of(task_->points[i]);
-    const auto ended =
-        platform::run_sandboxed({path_, "try", std::string(task_->name), std::to_string(i),
-                                 is_strict_ ? "strict" : "lenient"},
-                                limits, rooms);
+    const auto ended = platform::run_sandboxed(
+        {path_, "try", std::string(task_->name), std::to_string(i), std::to_string(edition_)},
+        limits, rooms);
     if (!ended) {
       out.lost.push_back({.rule = rule, .why = ended.error().detail, .says = says});
       continue;
@@ -174,10 +174,11 @@ CodeGrade Executable::grade() const {
                           .run = std::move(verdict.run),
                           .presses = verdict.presses,
                           .says = says,
-                          .harm = std::move(verdict.harm)});
+                          .harm = std::move(verdict.harm),
+                          .has_crashed = ended->how == platform::ProcessEnd::Crashed});
     }
   }
-  if (is_strict_) limit_trivial_function(*task_, out);
+  if (edition_ >= task_->strict_edition) limit_trivial_function(*task_, out);
   return out;
 }
 

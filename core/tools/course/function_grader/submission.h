@@ -24,6 +24,7 @@ struct LostRule {
   std::string name = {};  // a Raft rule's name, as scenarios mark it
   std::string says = {};  // the sentence to display, if `rule` is only an identifier
   std::string harm = {};  // as in Verdict
+  bool has_crashed = false;
 
   const std::string& title() const { return says.empty() ? rule : says; }
 
@@ -45,6 +46,7 @@ struct SubmissionOptions {
   std::string given = {};  // the starter code; an unmodified copy earns no points
   // The edition of the lab in which the student worked, and whose rules apply; 0 = the current one.
   std::uint32_t edition = 0;
+  bool is_sanitized = false;  // only for memory_errors.h
 };
 
 // The programming tasks in a lab's folder, and the starter file for one.
@@ -67,12 +69,12 @@ class Executable {
   const std::string& path() const { return path_; }
 
  private:
-  Executable(const Task& task, std::string path, bool is_strict)
-      : task_(&task), path_(std::move(path)), is_strict_(is_strict) {}
+  Executable(const Task& task, std::string path, std::uint32_t edition)
+      : task_(&task), path_(std::move(path)), edition_(edition) {}
 
   const Task* task_;
   std::string path_;
-  bool is_strict_;  // see Task::strict_edition
+  std::uint32_t edition_;  // whose rules apply
 };
 
 // Builds the checker in a temporary folder and grades the file with it.

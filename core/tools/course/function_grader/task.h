@@ -29,6 +29,12 @@ struct RandomClusters {
   std::uint32_t members = 3;
 };
 
+// Unit cases that came with a later edition of the lab. They cost no points in earlier ones.
+struct AddedCases {
+  std::uint32_t edition = 0;
+  std::string (*cases)() = nullptr;
+};
+
 struct GradedPoint {
   std::string_view rule;       // identifies the point in JSON output, so it must not be reworded
   std::string_view says = {};  // the rule as a sentence for display
@@ -46,8 +52,7 @@ struct GradedPoint {
   bool has_long_story = false;
   // Describes why the function cannot earn this point even if it passes, or returns an empty string.
   std::string (*precondition)() = nullptr;
-  // More unit cases, which count from the task's `strict_edition` on.
-  std::string (*added_cases)() = nullptr;
+  AddedCases added = {};
 };
 
 // The last point of every function.
@@ -74,7 +79,7 @@ struct Task {
   std::vector<TrivialFunction> trivial;
   // The edition of its lab that added it. Attempts at earlier editions keep their totals without it.
   std::uint32_t first_edition = 1;
-  // The edition that added the limit for trivial functions, and the points' `added_cases`.
+  // The edition that added the limit for trivial functions.
   std::uint32_t strict_edition = 1;
 
   std::string file() const { return std::string(name) + ".cc"; }

@@ -1,6 +1,7 @@
 #include "platform/sandbox/child_process.h"
 
 #include <csignal>
+#include <fstream>
 #include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
@@ -69,6 +70,14 @@ std::uint64_t Child::computed() const {
 
 std::uint64_t Child::computed_by_group() const {
   return cpu_ms_of_group(process_);
+}
+
+std::uint64_t Child::resident() const {
+  std::ifstream sizes("/proc/" + std::to_string(process_) + "/statm");
+  std::uint64_t reserved = 0;
+  std::uint64_t pages = 0;
+  sizes >> reserved >> pages;
+  return pages * static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
 }
 
 std::uint64_t milliseconds_of(clockid_t clock) {

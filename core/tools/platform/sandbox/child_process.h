@@ -44,6 +44,8 @@ class Child {
   std::uint64_t computed() const;
   // The same for its whole process group, including the processes that were waited for. This scans /proc.
   std::uint64_t computed_by_group() const;
+  // The bytes of memory that the process occupies, or 0 on a system without /proc.
+  std::uint64_t resident() const;
 
  private:
   explicit Child(pid_t process) : process_(process) {}

@@ -24,7 +24,7 @@ void take_limits(const Limits& limits, bool is_sandboxed) {
   set_limit(RLIMIT_CPU,
             (limits.process_cpu_ms > 0 ? limits.process_cpu_ms : limits.cpu_ms) / 1000 + 2);
   set_limit(RLIMIT_FSIZE, is_sandboxed ? 0 : limits.written);
-  set_limit(RLIMIT_AS, limits.memory);
+  if (!limits.counts_resident_memory) set_limit(RLIMIT_AS, limits.memory);
 }
 
 // Watches over a process until it ends; the first limit that it passes ends it.
@@ -79,6 +79,10 @@ class Watch {
     if (computed != computed_) alive_ = now;
     computed_ = computed;
     if (computed > limits_.cpu_ms) return ProcessEnd::OutOfTime;
+    if (limits_.counts_resident_memory && process_.resident() > limits_.memory) {
+      out_.report = "use more memory than its limit";
+      return ProcessEnd::Overstepped;
+    }
     if (now - alive_ > limits_.idle_ms) return ProcessEnd::Waited;
     return std::nullopt;
   }

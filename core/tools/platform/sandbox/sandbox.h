@@ -16,6 +16,8 @@ struct Limits {
   std::uint64_t process_cpu_ms = 0;  // a lower limit for each single process; 0 = none
   std::uint64_t idle_ms = 4'000;     // the longest wait without using the CPU
   std::uint64_t memory = std::uint64_t{1} << 30U;
+  // Otherwise `memory` limits the address space, of which a sanitizer reserves terabytes.
+  bool counts_resident_memory = false;
   std::uint64_t written = std::uint64_t{1} << 30U;   // the largest file that it may write
   std::uint64_t printed = std::uint64_t{64} * 1024;  // bytes
 };

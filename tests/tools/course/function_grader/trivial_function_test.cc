@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "course/function_grader/exercise_source.h"
 #include "course/function_grader/submission.h"
 #include "course/lab_catalog.h"
@@ -37,6 +38,9 @@ class TrivialFunctions : public testing::TestWithParam<std::size_t> {};
 TEST_P(TrivialFunctions, PassTheListedChecksAndEarnAtMostAQuarter) {
   const Task& task = all_tasks()[GetParam()];
   EXPECT_LE(task.strict_edition, LabProgress::open(lab_with_exercise(task).folder)->edition());
+  for (const GradedPoint& point : task.points) {
+    EXPECT_LE(point.added.edition, LabProgress::open(lab_with_exercise(task).folder)->edition());
+  }
   for (const TrivialFunction& one : task.trivial) {
     const CodeGrade grade = grade_statement(task, one.statement);
     EXPECT_EQ(grade.passes, one.passes) << task.name << ": " << one.statement;
@@ -64,6 +68,44 @@ TEST(StudentException, IsReportedAsOne) {
 
   ASSERT_FALSE(grade.lost.empty());
   EXPECT_THAT(grade.lost.front().why, testing::StartsWith("The function threw an exception: "));
+}
+
+// The solution of lab 13, with `mistake` before it keeps the revision `newest` of the generation `all`.
+std::string survivors_with(std::string_view mistake) {
+  return text(R"(
+    for (std::size_t i = 0; i < generations_.size(); ++i) {{
+      const auto& all = generations_[i].revisions;
+      std::optional<Revision> newest;
+      for (const Revision r : all) {{
+        if (r.main <= at) newest = r;
+      }}
+      const bool is_deletion = newest && !is_last(i) && *newest == all.back();
+      {}
+      if (newest && (!is_deletion || newest->main == at)) kept.push_back(*newest);
+    }})",
+              mistake);
+}
+
+TEST(SeveralChangesInOneRevision, CountFromTheEditionThatAddedThem) {
+  for (const char* mistake :
+       {"for (const Revision r : all) if (is_deletion && r.main == at && r != *newest) "
+        "kept.push_back(r);",
+        "if (is_deletion && !kept.empty()) continue;"}) {
+    const Task& task = *find_task("survivors");
+    EXPECT_LT(grade_statement(task, survivors_with(mistake)).points, 8U) << mistake;
+    EXPECT_EQ(grade_statement(task, survivors_with(mistake), 4).points, 8U) << mistake;
+  }
+}
+
+TEST(StudentsFailedAssertion, IsNoErrorInOrrery) {
+  for (const std::uint32_t edition : {0U, 4U}) {
+    const CodeGrade grade = grade_statement(
+        *find_task("survivors"), survivors_with("if (all.front().main > at) break;"), edition);
+    EXPECT_FALSE(grade.lost.empty());
+    for (const LostRule& lost : grade.lost) {
+      EXPECT_THAT(lost.why, testing::Not(testing::HasSubstr("Orrery")));
+    }
+  }
 }
 
 TEST(ManyRanges, CountFromTheEditionThatAddedThem) {

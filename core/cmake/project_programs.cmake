@@ -28,5 +28,12 @@ elseif(ORRERY_STUDENT_FILES)
     list(FILTER probed_files INCLUDE REGEX "/probed/(core/base|${folder})/")
     orrery_relink(${module}_test ${module}_trace ${probed_files})
     target_link_libraries(${module}_trace PRIVATE call_listener)
+
+    # MODULE_sanitized has AddressSanitizer in those files. Their copies of the containers' templates come first.
+    set(files ${ORRERY_STUDENT_FILES})
+    list(FILTER files INCLUDE REGEX "^(core/base|${folder})/")
+    orrery_relink(${module}_test ${module}_sanitized ${files})
+    target_compile_options(${module}_sanitized PRIVATE -fsanitize=address)
+    target_link_options(${module}_sanitized PRIVATE -fsanitize=address)
   endforeach()
 endif()

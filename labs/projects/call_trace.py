@@ -132,6 +132,36 @@ def print_whole_call(calls: dict[int, Call], number: int) -> None:
     print_call(number, calls[number], list(rows_of(calls[number], set(), None)))
 
 
+def print_shortened_call(number: int, call: Call, folded: set[str]) -> None:
+    rows = list(rows_of(call, folded, MAX_VALUE))
+    if len(rows) > MAX_ROWS:
+        rows[MAX_ROWS // 2 : -MAX_ROWS // 2] = [f"  ... {len(rows) - MAX_ROWS} more rows"]
+    print_call(number, call, rows)
+
+
+def is_about(call: Call, key: str) -> bool:
+    """A plan that merely lists the watcher does not count."""
+    values = [call.result, *(value for line in call.lines for _, value in line.values)]
+    callees = (callee for line in call.lines for callee in line.calls)
+    starts = (key, f"{{who {key}", f"{{watcher_key {key}")
+    return any(value.startswith(starts) for value in values) or any(is_about(callee, key) for callee in callees)
+
+
+def print_watchers_calls(calls: dict[int, Call], project: Project, stream: int, watch: int) -> bool:
+    """In a random run, the mistake may lie far back, and in any stage. Returns whether a call is about the watcher."""
+    own = [number for number, call in calls.items() if is_about(call, f"{{stream {stream}, id {watch}}}")]
+    if not own:
+        return False
+    print(f"The calls of your code for the watcher s{stream}/{watch}:")
+    for number in own:
+        print(f"{number:>6}  {summary(calls[number])}")
+    first_stage = project.stages[0].functions + project.stages[0].helpers
+    for number in sorted({calls[number].name: number for number in own}.values()):
+        print_shortened_call(number, calls[number], {*first_stage, *project.given})
+    print("\nThose are the last calls of each function for this watcher. To see another call, add --call NUMBER.")
+    return True
+
+
 def print_last_calls(calls: dict[int, Call], project: Project, stage: Stage) -> None:
     """Opens only calls of the stage's functions, since the earlier stages have had their own tests."""
     earlier = [name for one in project.stages[: stage.number - 1] for name in one.functions + one.helpers]
@@ -146,8 +176,5 @@ def print_last_calls(calls: dict[int, Call], project: Project, stage: Stage) -> 
     for number in sorted({*own[-LISTED_CALLS:], *opened}):
         print(f"{number:>6}  {summary(calls[number])}")
     for number in sorted(opened):
-        rows = list(rows_of(calls[number], {*earlier, *project.given}, MAX_VALUE))
-        if len(rows) > MAX_ROWS:
-            rows[MAX_ROWS // 2 : -MAX_ROWS // 2] = [f"  ... {len(rows) - MAX_ROWS} more rows"]
-        print_call(number, calls[number], rows)
+        print_shortened_call(number, calls[number], {*earlier, *project.given})
     print("\nA value appears when it changes, and a large struct omits empty fields. To see a call in full, add --call NUMBER.")

@@ -1,5 +1,6 @@
 """Reads a project's stages.ini, whose format docs/teaching/projects.md describes."""
 
+import codecs
 import configparser
 from dataclasses import dataclass
 from pathlib import Path
@@ -28,6 +29,7 @@ class Stage:
 @dataclass(frozen=True)
 class Project:
     name: str
+    edition: str
     files: list[str]
     given: list[str]
     labs: list[str]
@@ -39,9 +41,28 @@ def project_names() -> list[str]:
 
 
 def saved_text(file: Path) -> str:
-    """Windows editors add a byte-order mark, or save UTF-16."""
-    is_utf16 = file.read_bytes().startswith((b"\xff\xfe", b"\xfe\xff"))
-    return file.read_text("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+    """Windows editors add a byte-order mark, or save UTF-16 with one."""
+    data = file.read_bytes()
+    try:
+        return file.read_text("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig")
+    except UnicodeDecodeError as error:
+        line = data[: error.start].count(b"\n") + 1
+        raise ProjectError(f"{file}:{line}: this is not UTF-8 text; save the file as UTF-8") from error
+
+
+def read_manifest(file: Path) -> list[configparser.SectionProxy]:
+    manifest = configparser.ConfigParser(interpolation=None, inline_comment_prefixes=("# ", "; "))
+    try:
+        manifest.read_string(saved_text(file), str(file))
+    except configparser.Error as error:
+        raise ProjectError(str(error)) from error
+    if not manifest.sections():
+        raise ProjectError(f"{file} has no sections; expected one for the project and one for each stage")
+    return [manifest[section] for section in manifest.sections()]
+
+
+def edition_in(file: Path) -> str:
+    return read_manifest(file)[0].get("edition", "")
 
 
 def read_stage(project: str, number: int, section: configparser.SectionProxy) -> Stage:
@@ -64,17 +85,10 @@ def read_stage(project: str, number: int, section: configparser.SectionProxy) ->
 def read_project(name: str) -> Project:
     if name not in project_names():
         raise ProjectError(f"there is no project '{name}'; the projects are: {', '.join(project_names())}")
-    manifest = configparser.ConfigParser(interpolation=None, inline_comment_prefixes=("# ", "; "))
-    file = FOLDER / name / "stages.ini"
-    try:
-        manifest.read_string(saved_text(file), str(file))
-    except configparser.Error as error:
-        raise ProjectError(str(error)) from error
-    if not manifest.sections():
-        raise ProjectError(f"{file} has no sections; expected one for the project and one for each stage")
-    head, *stages = (manifest[section] for section in manifest.sections())
+    head, *stages = read_manifest(FOLDER / name / "stages.ini")
     return Project(
         name=name,
+        edition=head.get("edition", ""),
         files=head["files"].split(),
         given=head["given"].split(),
         labs=head.get("labs", "").split(),

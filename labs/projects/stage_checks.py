@@ -25,6 +25,7 @@ FUZZ_SECONDS = 90
 MEMORY_BYTES = 4 << 30
 FILE_BYTES = 64 << 20
 MAX_MESSAGE = 20_000
+SANITIZER = f"detect_leaks=0:detect_stack_use_after_return=1:handle_abort=1:hard_rss_limit_mb={MEMORY_BYTES >> 20}"
 ENDLESS = "It did not end within"
 
 
@@ -64,9 +65,15 @@ def cases_of(stage: Stage) -> list[Case]:
     return list(cases.values())
 
 
-def set_limits(seconds: int) -> None:
-    wanted = {resource.RLIMIT_DATA: MEMORY_BYTES, resource.RLIMIT_FSIZE: FILE_BYTES, resource.RLIMIT_CORE: 0}
-    for kind, limit in (wanted | {resource.RLIMIT_CPU: seconds}).items():
+def is_long(test: Case) -> bool:
+    return bool(re.search("Random|Simulation|AtEachPhase", test.name))
+
+
+def set_limits(seconds: int, is_sanitized: bool) -> None:
+    # AddressSanitizer reserves terabytes, and limits the memory in use itself.
+    memory = {} if is_sanitized else {resource.RLIMIT_DATA: MEMORY_BYTES}
+    wanted = {resource.RLIMIT_FSIZE: FILE_BYTES, resource.RLIMIT_CORE: 0, resource.RLIMIT_CPU: seconds}
+    for kind, limit in (wanted | memory).items():
         hard = resource.getrlimit(kind)[1]
         resource.setrlimit(kind, (limit if hard < 0 else min(limit, hard), hard))
 
@@ -77,13 +84,13 @@ def readable(output: str) -> str:
     return output.replace(f"{ROOT}/", "").replace("../../", "").strip()
 
 
-def run_limited(command: list[str], seconds: int, lines: str = "") -> tuple[bool, str]:
+def run_limited(command: list[str], seconds: int, lines: str = "", is_sanitized: bool = False) -> tuple[bool, str]:
     """Returns whether it succeeded, and its output. A student's loop may never end, and may allocate or print on its way."""
     with tempfile.TemporaryFile() as file:
         try:
             status = subprocess.run(
                 command, cwd=ROOT, input=lines.encode(), stdout=file, stderr=file,
-                timeout=60 * seconds, preexec_fn=lambda: set_limits(seconds),
+                timeout=60 * seconds, preexec_fn=lambda: set_limits(seconds, is_sanitized),
             ).returncode  # fmt: skip
         except subprocess.TimeoutExpired:
             return False, f"{ENDLESS} {60 * seconds} s, and hardly used the CPU. Look for a call that blocks."
@@ -109,7 +116,7 @@ class Checker:
         self.has_looped = False
 
     def seconds_for(self, test: Case) -> int:
-        if re.search("Random|Simulation|AtEachPhase", test.name):
+        if is_long(test):
             return LONG_TEST_SECONDS
         return TEST_SECONDS_AFTER_A_LOOP if self.has_looped else TEST_SECONDS
 
@@ -145,8 +152,17 @@ class Checker:
         shown = re.sub(r"^(\[[ =A-Z-]{10}\]|Running main).*\n?", "", output, flags=re.MULTILINE).strip()
         return Result(case.name, shown or "It exited before the test's end.", f"./labs/projects/check --trace {case.name}")
 
-    def record(self, case: Case) -> str:
-        """Repeats a failing test with probes, and returns the events for call_trace.py."""
+    def sanitize(self, case: Case) -> str:
+        """Repeats a failing test under AddressSanitizer, and returns its output."""
+        program = case.program.replace("_test", "_sanitized")
+        if messages := self.build(program):
+            print(f"note: this compiler cannot build with AddressSanitizer, so memory errors go unnoticed. {messages}")
+            return ""
+        command = ["env", f"ASAN_OPTIONS={SANITIZER}", f"build/module/bin/{program}", f"--gtest_filter={case.name}"]
+        return run_limited(command, self.seconds_for(case) * (1 if self.has_looped else 4), is_sanitized=True)[1]
+
+    def record(self, case: Case, seed: str = "") -> str:
+        """Repeats a failing test with probes, or only its random run with this seed. Returns the events for call_trace.py."""
         program = case.program.replace("_test", "_trace")
         arguments = [f"--gtest_filter={case.name}"]
         other_way = under_gdb([f"build/module/bin/{case.program}", *arguments])
@@ -154,7 +170,8 @@ class Checker:
             raise ProjectError(f"{messages}\nThat is a fault of the probes, and costs you no points. Use: {other_way}")
         with tempfile.NamedTemporaryFile() as calls:
             seconds = self.seconds_for(case) * (1 if self.has_looped else 20)
-            run_limited(["env", f"ORRERY_CALLS={calls.name}", f"build/module/bin/{program}", *arguments], seconds)
+            settings = [f"ORRERY_CALLS={calls.name}", *[f"ORRERY_ONLY_SEED={seed}"] * bool(seed)]
+            run_limited(["env", *settings, f"build/module/bin/{program}", *arguments], seconds)
             events = calls.read().decode(errors="backslashreplace")
         if not events:
             raise ProjectError(f"with probes, no failure was recorded. Look for undefined behavior, or use: {other_way}")

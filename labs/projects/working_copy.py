@@ -88,8 +88,6 @@ def make_working_copy(project: Project, folder: Path) -> None:
     (folder / MARKER).write_text(project.name + "\n")
     for command in (["init", "--quiet"], ["add", "--all"], ["commit", "--quiet", "-m", f"Start the project {project.name}"]):
         subprocess.run(["git", *identity, *command], cwd=folder, check=True)
-    # editions.py needs the checkout's history.
-    subprocess.run(["git", "config", "orrery.checkout", str(ROOT)], cwd=folder, check=True)
 
 
 def main(name: str, place: str = "") -> None:

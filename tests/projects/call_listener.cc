@@ -116,15 +116,16 @@ std::map<std::string_view, std::map<std::size_t, Recording>> last_calls;
 volatile std::sig_atomic_t is_out_of_time = 0;
 
 void keep_call() {
-  constexpr std::size_t kKeptPerFunction = 12;
+  // One random run is short enough to keep whole.
+  static const std::size_t most = std::getenv("ORRERY_ONLY_SEED") == nullptr ? 12 : 1'000;
   if (open_call.calls.empty()) return;
   auto& kept = last_calls[open_call.calls.front().name];
   kept[++calls_made] = std::exchange(open_call, {});
-  if (kept.size() > kKeptPerFunction) kept.erase(kept.begin());
+  if (kept.size() > most) kept.erase(kept.begin());
 }
 
 // Allocating is not safe in a signal handler, but a process that fails at it only loses the recording.
-[[noreturn]] void write_calls_and_exit() {
+[[noreturn]] void write_calls_and_exit(int signal = 0) {
   const RecorderPause pause;
   keep_call();
   std::ofstream out(std::getenv("ORRERY_CALLS"));
@@ -134,17 +135,18 @@ void keep_call() {
       for (const ProbeEvent& event : call.events) out << event_line(call, event);
     }
   }
+  if (signal != 0) out << text("signal\t{}\n", signal);
   out.close();
   std::_Exit(1);
 }
 
 void stop_if_out_of_time() {
-  if (is_out_of_time != 0) write_calls_and_exit();
+  if (is_out_of_time != 0) write_calls_and_exit(SIGXCPU);
 }
 
 // The first SIGXCPU may interrupt a probe, so it waits for one of the Recorder's callbacks.
 void on_signal(int signal) {
-  if (signal != SIGXCPU || is_out_of_time != 0) write_calls_and_exit();
+  if (signal != SIGXCPU || is_out_of_time != 0) write_calls_and_exit(signal);
   is_out_of_time = 1;
 }
 

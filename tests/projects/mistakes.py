@@ -12,6 +12,7 @@ class Mistake:
     stage: int  # the stage that must fail
     clue: str  # what its report must say
     function: str = ""  # whose lines the command in that report must show
+    shown: str = ""  # or else what that command must say
 
 
 MISTAKES = {
@@ -146,6 +147,12 @@ MISTAKES = {
             "watch/store.cc", "next = current_revision + 1;",
             "next = current_revision;",
             4, "--trace", "WatchStore::raise_min_revision",
+        ),
+        Mistake(
+            "a reference to a send is used after the send was dropped",
+            "watch/store.cc", "const PendingSend next = plan.sends.front();",
+            "const PendingSend& next = plan.sends.front();",
+            3, "--trace", shown="plan.sends.drop_front(1);\nAny change to a container",
         ),
     ],
     "leases-auth": [

@@ -24,11 +24,11 @@ def write_changed(folder, texts):
             (folder / name).write_text(text)
 
 
-def expect(folder, stage, status, clue, what, function=""):
+def expect(folder, stage, status, clue, what, shown=""):
     done = subprocess.run([folder / "labs/projects/check", str(stage)], stdout=subprocess.PIPE, text=True, check=False)
     holds = done.returncode == status and clue in done.stdout and "does not compile" not in done.stdout
-    if holds and function:
-        command, clue = re.search("To look at it: (.*)", done.stdout)[1], f"{function}, core/"
+    if holds and shown:
+        command, clue = re.search("To look at it: (.*)", done.stdout)[1], shown
         done = subprocess.run(command.split(), cwd=folder, stdout=subprocess.PIPE, text=True, check=False)
         holds = clue in done.stdout
     print(f"{'ok' if holds else 'FAILED'}: {folder.name}, stage {stage} {what}", flush=True)
@@ -50,7 +50,8 @@ def solve(project, folder):
             if mistake.stage == stage.number:
                 file = f"core/cluster/{mistake.file}"
                 write_changed(folder, {file: texts[file].replace(mistake.right, mistake.wrong)})
-                verdicts.append(expect(folder, stage.number, 1, mistake.clue, f"notices that {mistake.name}", mistake.function))
+                shown = f"{mistake.function}, core/" if mistake.function else mistake.shown
+                verdicts.append(expect(folder, stage.number, 1, mistake.clue, f"notices that {mistake.name}", shown))
                 write_changed(folder, texts)
     return all(verdicts)
 

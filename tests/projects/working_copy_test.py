@@ -12,10 +12,11 @@ from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "labs/projects"))
-from call_trace import read_calls, rows_of  # noqa: E402
-from editions import FIRST_EDITION, working_copy_of_first_edition  # noqa: E402
+from broken_rules import BROKEN_RULES  # noqa: E402
+from call_trace import is_about, read_calls, rows_of  # noqa: E402
+from memory_errors import describe_memory_error  # noqa: E402
 from mistakes import MISTAKES  # noqa: E402
-from project import project_names, read_project  # noqa: E402
+from project import ProjectError, project_names, read_project, saved_text  # noqa: E402
 from stage_checks import Case, Checker, cases_of, run_limited  # noqa: E402
 from tutorial import blocks, edited  # noqa: E402
 from working_copy import emptied_files, functions_by_file  # noqa: E402
@@ -69,6 +70,18 @@ class Stages(unittest.TestCase):
         for mistake in (mistake for mistakes in MISTAKES.values() for mistake in mistakes):
             text = (ROOT / "core/cluster" / mistake.file).read_text()
             self.assertEqual(text.count(mistake.right), 1, f"update tests/projects/mistakes.py: {mistake.name}")
+        for file, rows in BROKEN_RULES.items():
+            for _, right, _ in rows:
+                text = (ROOT / "core/cluster" / file).read_text()
+                self.assertEqual(text.count(right), 1, f"update tests/projects/broken_rules.py: {right}")
+
+    def test_a_file_in_a_code_page_is_refused_at_its_line(self):
+        with tempfile.TemporaryDirectory() as scratch:
+            file = Path(scratch) / "stages.ini"
+            file.write_text("[project]\r\n# \u00fc\r\n", "utf-16")
+            self.assertEqual(saved_text(file), "[project]\n# \u00fc\n")
+            file.write_text("[project]\n# \u00fc\n", "cp1252")
+            self.assertRaisesRegex(ProjectError, "stages.ini:2: this is not UTF-8", saved_text, file)
 
 
 class Failures(unittest.TestCase):
@@ -87,6 +100,19 @@ class Failures(unittest.TestCase):
         rows = [row.strip() for row in rows_of(call, {"g"}, None)]
         self.assertEqual(rows, ["f, labs/start:1", "n = 2", "3  set -euo pipefail   [taken]", "g() -> true"])
         self.assertFalse(call.has_ended)
+
+    def test_a_call_is_about_the_watcher_that_it_serves_and_not_those_in_its_plan(self):
+        first, second = "{stream 1, id 0}", "{stream 1, id 1}"
+        events = f"call|1|0\nenter|f|labs/start|1\nvalue|plan|{{sends [{{who {first}}}, {{who {second}}}]}}\nvalue|who|{first}"
+        call = read_calls(events.replace("|", "\t"))[1]
+        self.assertEqual((is_about(call, first), is_about(call, second)), (True, False))
+
+    def test_a_memory_error_is_shown_at_the_students_lines(self):
+        report = "==1==ERROR: AddressSanitizer: heap-use-after-free\n #0 g core/base/a.h:9\n #1 f labs/start:3\n\n"
+        report += "freed by thread T0 here:\n #0 f labs/start:1\n\npreviously allocated by:\n #0 h labs/start:2\n"
+        places = re.findall(r"labs/start:\d|freed", describe_memory_error(report, ["labs/start"]))
+        self.assertEqual(places, ["freed", "labs/start:3", "freed", "labs/start:1"])
+        self.assertEqual(describe_memory_error("[  FAILED  ] 1 test", ["labs/start"]), "")
 
 
 class Tutorial(unittest.TestCase):
@@ -131,29 +157,26 @@ class WorkingCopy(unittest.TestCase):
             self.assertEqual((report.get("failures"), report.get("errors")), (str(len(names)), "0"))
             self.assertIn(reason, report.findtext(".//failure"))
 
-    def test_a_submission_is_graded_in_its_own_edition_and_leaves_the_working_copy_as_it_was(self):
-        if run("git", "-C", ROOT, "cat-file", "-e", FIRST_EDITION).returncode != 0:
-            self.skipTest("this clone lacks the first edition's commit")
+    def test_a_submission_of_this_edition_is_graded_and_leaves_the_working_copy_as_it_was(self):
         with tempfile.TemporaryDirectory() as scratch:
-            copy, new, old = (Path(scratch) / name for name in ("copy", "new", "old"))
+            copy, submission = Path(scratch) / "copy", Path(scratch) / "submission"
             start("mvcc", copy)
-            earlier = working_copy_of_first_edition(read_project("mvcc"), copy)
-            for place, submission in ((copy, new), (earlier, old)):
-                files = run(place / "labs/projects/check", "--files").stdout.split()
-                # In place of the compiler, this shows which edition was asked, and with which file.
-                script = f'cd "$(dirname "$0")/../.."; echo FAILED: a.o; echo "a.cc:1: error: $PWD $(tail -n 1 {files[0]})"'
-                (place / "labs/projects/build").write_text(f"#!/bin/sh\n{script}; exit 1\n")
-                for file in files:
-                    (submission / file).parent.mkdir(parents=True, exist_ok=True)
-                    (submission / file).write_text((place / file).read_text() + f"// {submission.name} work\n")
-                done = run(copy / "labs/projects/check", "--submission", submission, "1")
-                self.assertIn(f"{place.resolve()} // {submission.name} work", done.stdout, done.stderr)
-                self.assertEqual(run("git", "-C", place, "diff", "--name-only").stdout, "labs/projects/build\n")
+            check = [copy / "labs/projects/check", "--submission"]
+            files, manifest = read_project("mvcc").files, "labs/projects/mvcc/stages.ini"
+            # In place of the compiler, this shows which file it was given.
+            script = f'cd "$(dirname "$0")/../.."; echo FAILED: a.o; echo "a.cc:1: error: $(tail -n 1 {files[0]})"'
+            (copy / "labs/projects/build").write_text(f"#!/bin/sh\n{script}; exit 1\n")
+            for file in [*files, manifest]:
+                (submission / file).parent.mkdir(parents=True, exist_ok=True)
+                (submission / file).write_text((copy / file).read_text() + "# submitted\n")
+            self.assertIn("error: # submitted", run(*check, submission, "1").stdout)
+            self.assertEqual(run("git", "-C", copy, "diff", "--name-only").stdout, "labs/projects/build\n")
 
-            self.assertIn("lacks core/cluster/mvcc/", run(copy / "labs/projects/check", "--submission", scratch).stderr)
-            shutil.copytree(old, copy, dirs_exist_ok=True)
-            self.assertIn("--submission", run(copy / "labs/projects/check").stderr)
-            self.assertIn("has your own changes", run(copy / "labs/projects/check", "--submission", new).stderr)
+            self.assertIn("lacks core/cluster/mvcc/", run(*check, scratch).stderr)
+            shutil.copytree(submission, copy, dirs_exist_ok=True)
+            self.assertIn("has your own changes", run(*check, submission).stderr)
+            (submission / manifest).write_text("[project]\n")
+            self.assertIn("another edition", run(*check, submission).stderr)
 
     def test_wrong_use_says_what_would_be_right(self):
         self.assertIn("the projects are: leases-auth, mvcc, watch", start("raft").stderr)

@@ -17,6 +17,8 @@ struct RangeNode {
   bool begins_later = false;    // its range begins after the key
   bool has_ended = false;       // its range ends at or before the key
   bool all_have_ended = false;  // so does its max, and with it every range in its subtree
+
+  ORRERY_FIELDS(begins_later, has_ended, all_have_ended);
 };
 
 // Where the ranges that contain the key can be.
@@ -24,6 +26,8 @@ struct Turn {
   bool left = false;   // among those that sort before the node's
   bool here = false;   // the node's own range contains it
   bool right = false;  // among those that sort after the node's
+
+  ORRERY_FIELDS(left, here, right);
 };
 
 Turn turn_at(RangeNode node);

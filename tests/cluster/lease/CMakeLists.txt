@@ -1,3 +1,3 @@
 orrery_test(lease
-  SOURCES lessor_test.cc random_test.cc
+  SOURCES lessor_test.cc random_test.cc stated_rules_test.cc
   USES lease)

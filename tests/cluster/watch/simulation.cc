@@ -49,10 +49,11 @@ std::string Simulation::random_key() {
   return std::string(1, static_cast<char>('a' + pick(4)));
 }
 
-SimulationResult Simulation::run(int steps) {
+SimulationResult Simulation::run(int steps, bool stops_at_violation) {
   for (int i = 0; i < steps; ++i) {
     step();
     check_store();
+    if (stops_at_violation && !result_.violations.empty()) return result_;
   }
   drain();
   check_promises();

@@ -32,7 +32,7 @@ class Simulation {
  public:
   Simulation(std::uint64_t seed, WatchBugs bugs, Pace pace = Pace::Tight);
 
-  SimulationResult run(int steps);
+  SimulationResult run(int steps, bool stops_at_violation = false);
 
  private:
   std::uint64_t pick(std::uint64_t bound);

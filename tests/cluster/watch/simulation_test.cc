@@ -19,10 +19,16 @@ std::uint64_t number_of_runs() {
   return std::getenv("ORRERY_LONG") == nullptr ? 2'000 : 100'000;
 }
 
+// A project's trace repeats only the run that failed.
+std::uint64_t first_seed() {
+  const char* failed = std::getenv("ORRERY_ONLY_SEED");
+  return failed == nullptr ? 1 : std::strtoull(failed, nullptr, 10);
+}
+
 TEST(WatchSimulation, EveryWatchGuaranteeHoldsInRandomRuns) {
   SimulationResult sum;
-  for (std::uint64_t seed = 1; seed <= number_of_runs(); ++seed) {
-    const SimulationResult result = Simulation(seed, {}).run(300);
+  for (std::uint64_t seed = first_seed(); seed <= number_of_runs(); ++seed) {
+    const SimulationResult result = Simulation(seed, {}).run(300, /*stops_at_violation=*/true);
     ASSERT_TRUE(result.violations.empty()) << "seed " << seed << "\n"
                                            << sentences(result.violations);
     sum.events_received += result.events_received;
@@ -39,8 +45,9 @@ TEST(WatchSimulation, EveryWatchGuaranteeHoldsInRandomRuns) {
 // etcd's own sizes: 128 slots, 512 watchers a round. Clients hardly read, so that the slots do fill.
 TEST(WatchSimulation, EveryWatchGuaranteeHoldsWithFullChannelsOf128Slots) {
   SimulationResult sum;
-  for (std::uint64_t seed = 1; seed <= number_of_runs() / 100; ++seed) {
-    const SimulationResult result = Simulation(seed, {}, Pace::Etcd).run(4'000);
+  for (std::uint64_t seed = first_seed(); seed <= number_of_runs() / 100; ++seed) {
+    const SimulationResult result =
+        Simulation(seed, {}, Pace::Etcd).run(4'000, /*stops_at_violation=*/true);
     ASSERT_TRUE(result.violations.empty()) << "seed " << seed << "\n"
                                            << sentences(result.violations);
     sum.victims += result.victims;

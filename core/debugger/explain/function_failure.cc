@@ -1,6 +1,7 @@
 #include "explain/function_failure.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/strings/plural.h"
 #include "base/text.h"
@@ -10,6 +11,7 @@
 #include "explain/step_link.h"
 #include "sim/invariants/program_diagnostics.h"
 #include "sim/student_function.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::explain {
 namespace {
@@ -47,6 +49,33 @@ std::vector<WhyLink> links_from_mistake(sim::Timeline& timeline,
   return links;
 }
 
+// The vote that the member had already cast when the call cast another.
+std::optional<WhyLink> earlier_vote_link(const sim::Timeline& timeline,
+                                         const sim::WrongCall& wrong) {
+  const std::uint32_t no = wrong.call.member;
+  std::optional<WhyLink> out;
+  std::pair<Term, NodeId> cast;
+  sim::World world(timeline.config());
+  for (std::size_t step = 1; step < wrong.step && world.perform(timeline.action_before(step));
+       ++step) {
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory == nullptr) continue;
+    const std::pair now{memory->raft.term(), memory->raft.state().vote};
+    if (std::exchange(cast, now) == now) continue;
+    out.reset();
+    if (now.second == raft::kNobody) continue;
+    const std::uint32_t candidate = world.number_of(now.second);
+    out = WhyLink{
+        .role = LinkRole::Setup,
+        .step = step,
+        .sentence = text("n{} casts its first vote of term {}, for {}.", no, now.first.value(),
+                         candidate == no ? "itself" : text("n{}", candidate)),
+        .label = "first vote"};
+    out->about.members = {no};
+  }
+  return out;
+}
+
 }  // namespace
 
 std::optional<FoundViolation> function_failure_at_end(const sim::Timeline& timeline) {
@@ -81,6 +110,10 @@ WhyQuestion with_wrong_calls(sim::Timeline& timeline, const FoundViolation& fail
     question.outcome = {};
     links = links_from_mistake(timeline, wrong, std::move(links));
     question.found.sentence = first_mistake(links)->sentence;
+    if (failure.what.invariant == "one vote in a term") {
+      if (auto vote = earlier_vote_link(timeline, wrong.back())) links.push_back(std::move(*vote));
+      std::ranges::stable_sort(links, {}, &WhyLink::step);
+    }
   }
   links.push_back(std::move(ending));
   return question;

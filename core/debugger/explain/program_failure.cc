@@ -39,6 +39,7 @@ class FailureSearch {
 
   HandlerLinks links() const {
     if (history_.handlers.empty()) return {};
+    if (is(kDeterminism)) return differing_reply();
     HandlerLinks out = is(kPanicInvariant) ? mistake_behind_crash() : broken_rule();
     if (out.empty()) out = step_backward();
     if (out.empty()) return is("LinearizableReads") ? last_response() : last_exchange();
@@ -61,6 +62,13 @@ class FailureSearch {
         text("n{} handles {}{}.", run.member, run.event_text(),
              effects.empty() || effects == external_node::describe_answer("[]") ? ""
                                                                                 : ": " + effects));
+  }
+
+  HandlerLinks differing_reply() const {
+    WhyLink link = summary_link(end());
+    link.role = LinkRole::Mistake;
+    link.sentence += " Given the same events again, it replies differently.";
+    return {std::move(link)};
   }
 
   HandlerLinks broken_rule() const {
@@ -191,7 +199,7 @@ WhyQuestion with_handlers(sim::Timeline& timeline, const FoundViolation& failure
   if (failure.what.invariant == kPanicInvariant) {
     question.text = "Why did your program fail?";
     ending.sentence = as_sentence(invariants::failure_sentence(failure.what));
-  } else if (failure.what.invariant == kLabRequirement) {
+  } else if (failure.what.invariant == kLabRequirement || failure.what.invariant == kDeterminism) {
     question.text = "Why did your program miss the lab's requirement?";
     question.about = "the lab's requirement";
     ending.sentence = failure.what.sentence;

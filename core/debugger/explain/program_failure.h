@@ -13,6 +13,8 @@ namespace orrery::explain {
 
 // The name under which the grader records a failure.
 inline constexpr std::string_view kLabRequirement = "Lab requirement";
+// The same, if the run's last handler replied differently when its events were replayed.
+inline constexpr std::string_view kDeterminism = "Determinism";
 
 // A failure that no single step causes: a history that is not linearizable, or what the grader or the fuzzer saved the
 // branch for.

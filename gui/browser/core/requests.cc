@@ -221,6 +221,12 @@ Json stand(PageSession& session, const Json&) {
   return stand_json(session);
 }
 
+// A run that was opened before its program was installed can now show the program's lines.
+Json installed(PageSession& session, const Json&) {
+  session.session().interpreter().tracer().forget_refusal();
+  return stand_json(session);
+}
+
 Json keep(PageSession&, const Json& question) {
   for (const auto& [path, contents] : question.at("files").items()) {
     page_files()[path] = contents.get<std::string>();
@@ -279,6 +285,7 @@ constexpr std::array kActs{
     FactRow{"labs", labs},
     FactRow{"bugs", bugs_answer},
     FactRow{"stand", stand},
+    FactRow{"installed", installed},
     FactRow{"keep", keep},
     FactRow{"file", file},
     FactRow{"files", files},

@@ -21,6 +21,8 @@ class JavaScriptProcess {
     this.output = '';
     this.errors = '';
     this.exitStatus = kNoReply;
+    this.isTraced = false; // this copy replays events for the debugger
+    this.failedAt = ''; // FILE:LINE of an uncaught error
     /** @type {((line: string) => void)[]} */
     this.listeners = [];
     /** @type {Map<string, {exports: unknown}>} */
@@ -103,6 +105,34 @@ class JavaScriptProcess {
 
   /** @param {string} line */
   ask(line) {
+    const start = line.includes('"start"') ? JSON.parse(line) : {};
+    if (start.on === 'start') this.isTraced = Boolean(start.trace);
+    const hasFailed = this.exitStatus !== kNoReply;
+    const reply = this.run(line);
+    return this.isTraced && !hasFailed ? this.withSource(reply, start.on === 'start') : reply;
+  }
+
+  /**
+   * Adds what the debugger needs to show the program's source, and the line at which it has failed.
+   * @param {string | null} reply
+   * @param {boolean} isStart
+   */
+  withSource(reply, isStart) {
+    const sources = isStart ? { sources: Object.fromEntries(Object.entries(this.files).filter(([name]) => /\.c?js$/.test(name))) } : {};
+    const [file, number] = this.failedAt.split(':');
+    if (reply === null) return file ? JSON.stringify([{ trace: { ...sources, at: this.failedAt, lines: [[file, Number(number)]] } }]) : null;
+    if (!isStart) return reply;
+    try {
+      /** @type {{trace?: object}[]} */
+      const effects = JSON.parse(reply);
+      return JSON.stringify([...effects.filter(({ trace }) => !trace), { trace: { ...sources, ...effects.find(({ trace }) => trace)?.trace } }]);
+    } catch {
+      return reply; // the core explains what is wrong with it
+    }
+  }
+
+  /** @param {string} line */
+  run(line) {
     try {
       if (!this.modules.size) this.require(this.words[0]);
       if (!this.listeners.length) throw new Error("The program does not listen for events. In the web app, use readline's on('line', ...)");
@@ -122,9 +152,10 @@ class JavaScriptProcess {
    * @param {unknown} error
    */
   crash(error) {
-    const frames = [...String(error instanceof Error ? error.stack : '').matchAll(/([\w.-]+):\d+:\d+/g)];
-    const own = frames.filter(([, name]) => Object.hasOwn(this.files, name)).map(([place]) => `    at ${place}\n`);
-    this.errors += `${error}\n${own.slice(0, 5).join('')}`;
+    const frames = [...String(error instanceof Error ? error.stack : '').matchAll(/([\w.-]+):(\d+):\d+/g)];
+    const own = frames.filter(([, name]) => Object.hasOwn(this.files, name));
+    this.errors += `${error}\n${own.slice(0, 5).map(([place]) => `    at ${place}\n`).join('')}`;
+    if (own.length) this.failedAt = `${own[0][1]}:${own[0][2]}`;
     this.exitStatus = 1;
   }
 

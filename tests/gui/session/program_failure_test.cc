@@ -89,6 +89,15 @@ TEST_F(PlantedMistake, AMissingTimerOpensWhereTheLeaderSteppedDown) {
   expect_opening("sets no timer for its next election", "self.role = 'follower'");
 }
 
+TEST_F(PlantedMistake, AFailureOfDeterminismOpensAtTheFirstReplyThatDiffers) {
+  edit(R"(disk.get("vote"))", "None; self.do(note=__import__('os').urandom(8).hex())");
+  open_failure(21, grader::find_stage(21)->scenarios.front().play);
+  const explain::WhyLink* link = on_.explainer().model().chosen_link();
+  ASSERT_NE(link, nullptr);
+  EXPECT_THAT(link->sentence, ContainsRegex("n1 handles .* it replies differently"));
+  EXPECT_THAT(feedback_, HasSubstr("n1, event 1: the program is not deterministic"));
+}
+
 TEST_F(PlantedMistake, Figure8OpensAtTheCommitAndNotAtTheElection) {
   edit("self.write(self.last() + 1, [[self.term, None]])", "pass");
   edit(" and self.term_at(most) == self.term", "");

@@ -336,6 +336,20 @@ TEST(LabProgram, AFileOfAnyNameAndEncodingIsGradedAndItsFailureOpensWithoutEarli
   EXPECT_NE(result.out.find("OPENED\n"), std::string::npos) << result.out << result.err;
 }
 
+TEST(LabProgram, TheReplayOfASecondVoteShowsTheFirstToo) {
+  const platform::TempDirectory home;
+  std::string code = platform::read_file(ORRERY_SOURCE_DIR "/labs/03-voting/key/vote.cc").value();
+  const std::string check = "raft.vote == kNobody && ";
+  ASSERT_TRUE(
+      platform::write_file(home.folder() + "/vote.cc", code.erase(code.find(check), check.size())));
+
+  const ProcessResult result =
+      orrery(text("grade 3 '{0}/vote.cc' --see 1 --save '{0}/runs'", home.folder()));
+
+  EXPECT_NE(result.out.find("casts its first vote of term 2, for itself"), std::string::npos)
+      << result.out << result.err;
+}
+
 TEST(LabProgram, CtrlCDuringGradingLeavesNoTemporaryFiles) {
   const platform::TempDirectory temporary;
   const auto comes_true = [](const auto& condition) {

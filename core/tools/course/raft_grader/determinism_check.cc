@@ -1,5 +1,6 @@
 #include "course/raft_grader/determinism_check.h"
 
+#include <utility>
 #include <vector>
 
 namespace orrery::course::raft_grader {
@@ -25,6 +26,20 @@ std::string error_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
   return reply ? reply->trouble : reply.error().detail;
 }
 
+// Replays the member's events one at a time, to find the first reply that differs. A difference shows at the next event.
+// Leaves `step` and `error` as they are if this replay happens to agree.
+void find_first_difference(sim::Timeline& run, const std::vector<std::size_t>& answers,
+                           std::uint32_t no, const ProgramHost& host, std::size_t& step,
+                           std::string& error) {
+  for (std::size_t i = 1; i < answers.size(); ++i) {
+    std::string found = error_at(run, answers[i], no, host);
+    if (found.empty()) continue;
+    step = answers[i - 1];
+    error = std::move(found);
+    return;
+  }
+}
+
 }  // namespace
 
 DeterminismCheck say_again(sim::Timeline run, std::size_t end, const ProgramHost& host) {
@@ -37,10 +52,17 @@ DeterminismCheck say_again(sim::Timeline run, std::size_t end, const ProgramHost
       host.restart_programs();
       out.step = answers.back();
       out.in_new_process = error_at(run, answers.back(), no, host);
-      if (!out.in_new_process.empty()) return out;
+      if (!out.in_new_process.empty()) {
+        host.restart_programs();
+        find_first_difference(run, answers, no, host, out.step, out.in_new_process);
+        return out;
+      }
       // This process has run to the end, and `start` must reset it.
       out.behind_a_start = error_at(run, answers[answers.size() / 2], no, host);
-      if (!out.behind_a_start.empty()) return out;
+      if (out.behind_a_start.empty()) continue;
+      if (error_at(run, answers.back(), no, host).empty())
+        find_first_difference(run, answers, no, host, out.step, out.behind_a_start);
+      return out;
     }
   }
   return out;

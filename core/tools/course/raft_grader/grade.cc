@@ -29,11 +29,11 @@ constexpr int kElectionLab = 22;
 constexpr int kReplicationLab = 24;
 
 // The debugger shows the failure's comment if no invariant explains it.
-void record_verdict(sim::Timeline& run, const CheckReference& check, const std::string& failure) {
+void record_verdict(sim::Timeline& run, const CheckReference& check, std::string_view name,
+                    const std::string& failure) {
   if (run.position() == 0) return;
   if (check.stage != nullptr) run.mark_last(to_comment(check));
-  invariants::record_failure(
-      run, {std::string(explain::kLabRequirement), failure.substr(0, failure.find('\n'))});
+  invariants::record_failure(run, {std::string(name), failure.substr(0, failure.find('\n'))});
 }
 
 // The step at which the debugger opens the run, as a sentence with a space before it, or nothing.
@@ -47,7 +47,8 @@ std::string first_mistake_text(const SafetyEvent& found, const sim::Timeline& ru
 
 // Without a check, `rerun` follows the recorded schedule and judges by the invariants.
 Counterexample counterexample_of(const SafetyEvent& found, const sim::Timeline& run,
-                                 std::size_t begin, const CheckReference& check = {}) {
+                                 std::size_t begin, const CheckReference& check = {},
+                                 std::string_view name = explain::kLabRequirement) {
   Counterexample out{.what = found.what, .shown = {.why = found.why}};
   const std::string hint = invariants::misnamed_field_hint(run.world());
   if (!hint.empty()) out.shown.why += " " + hint;
@@ -57,7 +58,7 @@ Counterexample counterexample_of(const SafetyEvent& found, const sim::Timeline& 
   if (function_grader::presses_of(shown) > function_grader::kMaxPresses)
     shown = function_grader::shown_up_to(run, end);
   out.shown.presses = function_grader::presses_of(shown);
-  record_verdict(shown, check, found.why);
+  record_verdict(shown, check, name, found.why);
   out.shown.why += first_mistake_text(found, shown);
   out.shown.run = script::to_text(script::record(shown));
   return out;
@@ -156,7 +157,7 @@ class Grader {
     if (run.failure() || sheet_.is_violated(check.rule)) {
       out.kind = Kind::Fails;
       out.reason = run.failure() ? run.failure()->why : sheet_.reason_for(check.rule).why;
-      record_verdict(out.run, check, out.reason);
+      record_verdict(out.run, check, explain::kLabRequirement, out.reason);
       if (run.failure()) out.reason += first_mistake_text(*run.failure(), out.run);
       return out;
     }
@@ -322,7 +323,7 @@ class Grader {
                             .why = is_new ? determinism.in_new_process : determinism.behind_a_start,
                             .step = determinism.step};
     const std::string_view rule = is_new ? "repeats" : "forgets";
-    sheet_.violate(rule, counterexample_of(found, run, 0, {&stage_, rule}));
+    sheet_.violate(rule, counterexample_of(found, run, 0, {&stage_, rule}, explain::kDeterminism));
   }
 
   struct EarlierLab {

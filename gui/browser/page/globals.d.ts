@@ -22,6 +22,7 @@
 /// <reference path="./program_sheet.js" />
 /// <reference path="./program_store.js" />
 /// <reference path="./router.js" />
+/// <reference path="./lab_text.js" />
 /// <reference path="./task_text.js" />
 /// <reference path="./toolbar.js" />
 /// <reference path="./view_controls.js" />

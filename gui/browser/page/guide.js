@@ -1,5 +1,5 @@
 // The lab guide, a panel: what it tells, its questions and tasks, and the points.
-//   used by: page.js    uses: run.js, words.js, lab_records.js, files.js
+//   used by: page.js    uses: run.js, words.js, lab_text.js, lab_records.js, files.js
 'use strict';
 
 class Guide {
@@ -402,7 +402,7 @@ class Guide {
   async codePoints() {
     const { text } = await this.run.core.ask('file', { path: `${this.folder}/lab.md` });
     const hasCode = /hand-out\/\w+\.\w+|--language|--program/.test(text);
-    return hasCode ? { points: 0, of: 0, note: 'This lab also has points for code, which a browser cannot compile. The lab text says how to grade it.' } : null;
+    return hasCode ? { points: 0, of: 0, note: 'This lab also has points for code, which a browser cannot compile. Grading it needs a class server, or Orrery installed.' } : null;
   }
 
   get folder() {
@@ -412,9 +412,7 @@ class Guide {
   async showText() {
     const file = await this.run.wait(this.run.core.ask('file', { path: `${this.folder}/lab.md` }));
     if (!file) return;
-    // How to begin it in the window or the terminal is nothing for whoever is in it.
-    const text = file.text.replace(/^# .*\n/, '').replace(/:\n\n(?: {4}.*\n)*? {4}\.\/labs\/start.*\n(?: {4}.*\n)*/, '.\n');
-    openSheet(this.lab.topic, ...Words.page(text), ...await this.handOut(file.text));
+    openSheet(this.lab.topic, ...LabText.page(file.text.replace(/^# .*\n/, '')), ...await this.handOut(file.text));
   }
 
   // What its text has behind the parts: a function to write, or more to try.
@@ -422,7 +420,7 @@ class Guide {
     const { text } = await this.run.core.ask('file', { path: `${this.folder}/lab.md` });
     const sections = text.split(/^(?=## )/m);
     const last = sections.findLastIndex((one) => this.lab.parts.some(({ name }) => name && one.split('\n')[0].trim().endsWith(name)));
-    return [...Words.page(sections.slice(last + 1).join('')), ...await this.handOut(text)];
+    return [...LabText.page(sections.slice(last + 1).join('')), ...await this.handOut(text)];
   }
 
   // The files that the text names, to write in.

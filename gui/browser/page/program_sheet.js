@@ -46,7 +46,7 @@ class ProgramSheet {
     this.isInstalled = true;
     at('to-program').hidden = false;
     await store.load();
-    if (await run.wait(store.program().then((program) => run.core.install(program)))) await run.act('stand');
+    if (await run.wait(store.program().then((program) => run.core.install(program)))) await run.act('installed');
   }
 
   get isInRaftLab() {
@@ -118,7 +118,7 @@ class ProgramSheet {
 
   showHelp() {
     if (this.isGrading) return;
-    this.result.replaceChildren(...['Grade (Ctrl+Enter) runs your program as the members of simulated clusters, with the tests of orrery grade.',
+    this.result.replaceChildren(...['Grade (Ctrl+Enter) runs your program as the members of simulated clusters, and tests the lab\'s requirements.',
       'You extend one program from lab to lab.',
       'Tab indents. To leave the editor, press Escape and then Tab.'].map((words) => make('p', { className: 'label' }, words)));
   }

@@ -1,6 +1,6 @@
 // The column beside the code editor: a lab's programming task and, for a Raft program, the node protocol.
 /// <reference path="./globals.d.ts" />
-/* global at, make, openSheet, Words */
+/* global at, LabText, make, openSheet */
 /* exported TaskText */
 'use strict';
 
@@ -43,7 +43,7 @@ class TaskText {
     const button = make('button', { type: 'button' }, label);
     button.onclick = () => {
       for (const one of this.links.children) one.setAttribute('aria-pressed', String(one === button));
-      this.body.replaceChildren(...Words.page(markdown));
+      this.body.replaceChildren(...LabText.page(markdown));
       this.body.scrollTop = 0;
     };
     return button;

@@ -6,5 +6,6 @@ orrery_test(controller
           scenario_panels_test.cc side_by_side_test.cc
           evidence_test.cc named_items_test.cc sentence_check.cc stale_marks_test.cc step_plan_test.cc
   USES session raft_grader)
+orrery_test(same_record SOURCES same_record_test.cc USES session STARTS_PROGRAMS)
 orrery_test(legibility SOURCES legibility_test.cc sentence_check.cc USES session)
 orrery_test(steady_views SOURCES steady_views_test.cc sentence_check.cc USES session)

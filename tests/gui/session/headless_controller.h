@@ -36,7 +36,10 @@ goal any m: m.value("c") == "3"
 
 class HeadlessController : public Controller {
  public:
+  using Controller::Policy;
+
   HeadlessController() : Controller({}) {}
+  explicit HeadlessController(Policy policy) : Controller(policy) {}
 
   // Executes the commands between the bars, each of which must succeed.
   void type(std::string_view lines) {

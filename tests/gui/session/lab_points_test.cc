@@ -62,6 +62,34 @@ TEST(LabParts, AnsweringAfterSteppingBackKeepsTheCursorAndEarnsFullPoints) {
   EXPECT_EQ(part.points, part.max_points);
 }
 
+TEST(LabParts, WhatIsTriedBeforeAnsweringAQuestionInTheTaskIsRecordedAndStays) {
+  HeadlessController on;
+  const std::string lab = on.write_lab();
+  on.write("77-small/scenario.crank",
+           "cluster 1\nsettle\ntask Write a.\nask Which revision?\n? n1.rev\n\npoints 1\nput a 1\n"
+           "reveal\ngoal n1.exists(\"a\")\n");
+  go_to_question(on, lab, 0);
+  on.type("put a 1");
+  on.lab_player().answer_lab_with_text("2");
+  go_to_task(on);
+  on.run_deferred();
+  EXPECT_EQ(on.lab().task->state, TaskState::State::Done);
+  EXPECT_EQ(on.lab_player().grade_lab().value().parts[0].points, 2U);
+}
+
+TEST(LabParts, TheFileToHandInHasTheWorkAndASkippedPredictionIsNotCalledIncorrect) {
+  HeadlessController on;
+  go_to_question(on, "1", 0);
+  EXPECT_FALSE(on.lab_player().hand_in(on.path("lab.json")));
+  EXPECT_THAT(course::verdict_on(*on.lab().question, std::string(course::kNoAnswer)),
+              ::testing::StartsWith("The answer is: "));
+  on.lab_player().answer_lab(0);
+  go_to_task(on);
+  on.type("put hello world");
+  ASSERT_TRUE(on.lab_player().hand_in(on.path("lab.json")));
+  EXPECT_EQ(course::LabRecord::open(on.path("lab.json"), "first-watch")->commands_of(0).size(), 2U);
+}
+
 TEST(LabParts, OneButtonRunsToAResultThatIsOnItsWay) {
   HeadlessController on;
   go_to_question(on, "4", 0);

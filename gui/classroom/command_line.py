@@ -21,14 +21,14 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="orrery classroom",
         description="Serves a class: prints a link for the students, who each get a cluster, and one for the teacher.",
-        epilog="example: orrery classroom --listen 0.0.0.0:8800 --students 24",
+        epilog="example: orrery classroom --listen 0.0.0.0:8800 --cert class.pem --students 24",
     )
     add = parser.add_argument
     add(
         "--listen",
         default="127.0.0.1:8800",
         metavar="ADDRESS:PORT",
-        help="address to listen on (%(default)s); 0.0.0.0:8800 accepts remote connections",
+        help="address to listen on (%(default)s); 0.0.0.0:8800 accepts remote connections, and needs --cert, --url or --plain-http",
     )
     add(
         "--students",
@@ -77,6 +77,11 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
         type=Path,
         metavar="FILE",
         help="the certificate's private key, if it is in a separate file",
+    )
+    add(
+        "--plain-http",
+        action="store_true",
+        help="serve other machines without HTTPS; anyone on the network can then read the links and act as their owners",
     )
     add(
         "--memory",

@@ -62,6 +62,7 @@ class Display:
         self._process = await asyncio.create_subprocess_exec(
             *limits.around(command, limits.display_mb),
             pass_fds=[tells],
+            env={"PATH": os.environ.get("PATH", os.defpath), "LC_ALL": "C.UTF-8"},
             stdout=log,
             stderr=log,
         )

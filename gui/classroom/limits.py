@@ -9,11 +9,20 @@ ideas:   memory and the size of a file are the kernel's to refuse. The processor
 from __future__ import annotations
 
 import os
+import resource
 import signal
 from dataclasses import dataclass
 from pathlib import Path
 
 TICKS = os.sysconf("SC_CLK_TCK")
+MORE_TASKS = 1024  # processes and threads
+
+
+def task_limit() -> int:
+    """The kernel counts all of the user's tasks, so the limit begins at the number that the system has now."""
+    running = int(Path("/proc/loadavg").read_text("ascii").split()[3].partition("/")[2])
+    _, most = resource.getrlimit(resource.RLIMIT_NPROC)
+    return running + MORE_TASKS if most == resource.RLIM_INFINITY else min(running + MORE_TASKS, most)
 
 
 @dataclass(frozen=True)
@@ -31,6 +40,7 @@ class Limits:
             "prlimit",
             f"--data={most}",
             f"--fsize={self.disk_mb << 20}",
+            f"--nproc={task_limit()}",
             "--core=0",
             *command,
         ]

@@ -10,12 +10,14 @@ import asyncio
 import contextlib
 import errno
 import fcntl
+import ipaddress
 import signal
 import socket
 import ssl
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from aiohttp import web
 from checks import Checks
@@ -79,7 +81,26 @@ def usual_url(host: str, port: int, is_secure: bool) -> str:
 
 
 def is_own_computer(host: str) -> bool:
-    return host in ("localhost", "::1") or host.startswith("127.")
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
+
+
+def check_encryption(given: argparse.Namespace) -> None:
+    """Each link is its owner's password, so it must not cross a network in the clear."""
+    host, _ = address_of(given.listen)
+    try:
+        public = urlsplit(given.url or "")
+    except ValueError as error:
+        raise Trouble(f"--url {given.url}: expected an address, as https://example.org/orrery") from error
+    is_reachable = not is_own_computer(host) or not is_own_computer(public.hostname or host)
+    if is_reachable and not (given.cert or public.scheme == "https" or given.plain_http):
+        raise Trouble(
+            "Other machines can reach this server, and anyone on the network could read its secret links. "
+            "Give it a certificate (--cert FILE), name the HTTPS proxy in front of it (--url https://...), "
+            "or accept that with --plain-http"
+        )
 
 
 async def serve(given: argparse.Namespace, classroom: Classroom) -> None:
@@ -97,10 +118,6 @@ async def serve(given: argparse.Namespace, classroom: Classroom) -> None:
             )
         else:
             greet(url.rstrip("/"), classroom.roster)
-        if not (is_own_computer(host) or secure or given.url):
-            print(
-                "Anyone on this network can read the traffic: --cert FILE enables HTTPS."
-            )
         if own_folders() and not given.desktop:
             print("Your own labs:    " + ", ".join(one.name for one in own_folders()))
         if classroom.roster.is_graded:
@@ -188,6 +205,7 @@ def main(given: argparse.Namespace) -> int:
     limits = Limits(given.memory, given.disk, given.processor, given.idle)
     try:
         check_numbers(given)
+        check_encryption(given)
         with locked(given.folder):
             roster = Roster(given.folder.absolute(), given.students)
             choose_grading(given, roster)

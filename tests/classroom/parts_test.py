@@ -274,6 +274,16 @@ class CommandLine(unittest.TestCase):
         self.assertEqual((done.returncode, done.stderr), (0, ""))
         self.assertIn("--students", done.stdout)
 
+    def test_other_machines_get_plain_http_only_if_the_teacher_accepts_it(self):
+        for host in ("0.0.0.0", "[::]", "127.example.org"):
+            listen = ["--listen", f"{host}:8800"]
+            for words in ([], ["--url", "http://class.example.org"]):
+                with self.assertRaisesRegex(start.Trouble, "--plain-http"):
+                    start.check_encryption(arguments(listen + words))
+            for words in (["--plain-http"], ["--cert", "a.pem"], ["--url", "https://class.example.org"]):
+                start.check_encryption(arguments(listen + words))
+        start.check_encryption(arguments(["--url", "http://localhost:8800"]))
+
     def test_what_is_wrong_is_one_sentence(self):
         with tempfile.TemporaryDirectory() as made:
             no_cert = Path(made) / "x.pem"
@@ -288,6 +298,7 @@ class CommandLine(unittest.TestCase):
                 (["--cert", made + "/none.pem"], "none.pem: No such file"),
                 (["--folder", str(no_cert / "x")], "Not a directory"),
                 (["--students", "0"], "--students 0: expected more than 0"),
+                (["--url", "http://class.example.org"], "or accept that with --plain-http"),
             ]
             for words, told in rows:
                 with self.subTest(words=words):

@@ -12,7 +12,6 @@ namespace orrery::linearizability {
 namespace {
 
 constexpr std::size_t kMaxViolations = 5;
-constexpr const char* kZero = "0";
 // The budget for each search that explains a violation. The verdict itself gets the whole budget.
 constexpr std::uint64_t kTriesToExplain = 100'000;
 constexpr std::size_t kMaxPossible = 5;
@@ -34,7 +33,6 @@ class KeyChecker {
   KeyVerdict check(std::uint64_t tries) {
     KeyVerdict out{.operations = operations_.size()};
     search_all(out, tries);
-    if (out.order == Order::None && reads_zero() && fits_from_zero(out, tries)) return out;
     // Drops one violating operation after another until the rest is linearizable.
     for (Order rest = out.order;
          rest == Order::None && out.order_violations.size() < kMaxViolations; rest = search(0)) {
@@ -55,28 +53,6 @@ class KeyChecker {
     out.order = whole.find();
     out.ordered = whole.ordered();
     out.shortage = whole.shortage();
-  }
-
-  bool reads_zero() const {
-    const auto is_it = [](const Operation& one) {
-      const bool swaps = one.kind == Operation::Kind::Swap;
-      return swaps ? one.expected == kZero
-                   : one.kind == Operation::Kind::Read && one.value == kZero;
-    };
-    return !initial_ && std::ranges::any_of(operations_, [&](const Operation& one) {
-      return is_it(one) || std::ranges::any_of(one.steps, is_it);
-    });
-  }
-
-  // A history does not record a register's initial value, and many tests start with 0.
-  bool fits_from_zero(KeyVerdict& out, std::uint64_t tries) {
-    KeyVerdict other = out;
-    initial_ = kZero;
-    search_all(other, tries);
-    other.begins_with_zero = other.order == Order::Exists;
-    if (other.begins_with_zero) out = std::move(other);
-    initial_.reset();
-    return out.begins_with_zero;
   }
 
   Order search(std::size_t until) const {
@@ -213,7 +189,8 @@ HistoryVerdict check_operations(const std::vector<Operation>& all, const HeldVal
 
 HistoryVerdict check_history(const History& history, const HistoryBudget& budget) {
   HistoryVerdict out = check_operations(history.operations, history.initial, budget);
-  if (out.order == Order::Exists) out.doubt = history.doubt;
+  // A line that could not be read may also be the write that would explain a violation.
+  if (out.order != Order::NotKnown) out.doubt = history.doubt;
   if (!history.by_time.empty() && out.order != Order::NotKnown && out.doubt.empty()) {
     const Order by_time = check_operations(history.by_time, history.initial, budget).order;
     const bool is_linearizable = out.order == Order::Exists;
@@ -239,11 +216,8 @@ std::string to_text(const HistoryVerdict& verdict) {
   const std::size_t keys = verdict.keys.size();
   const std::string all = count_text(operations, "operation");
   const std::string of_keys = keys < 2 ? "" : text(" on {} keys", keys);
-  const bool has_zero = std::ranges::any_of(verdict.keys, &KeyVerdict::begins_with_zero);
   switch (verdict.order) {
-    case Order::Exists:
-      return text("linearizable: a valid order exists for {}{}{}", all, of_keys,
-                  has_zero ? ", assuming an initial value of 0" : "");
+    case Order::Exists: return text("linearizable: a valid order exists for {}{}", all, of_keys);
     case Order::None:
       return text("not linearizable: {}{} {} no order that is consistent with every response", all,
                   of_keys, plural(operations, "has", "have"));

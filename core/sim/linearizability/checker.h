@@ -51,7 +51,6 @@ struct KeyVerdict {
   ExhaustedLimit shortage = ExhaustedLimit::None;
   // At most a few violations, each independent of the earlier ones.
   std::vector<OrderViolation> order_violations = {};
-  bool begins_with_zero = false;  // linearizable only if the initial value was 0
 
   friend bool operator==(const KeyVerdict&, const KeyVerdict&) = default;
 };

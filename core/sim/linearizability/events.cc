@@ -58,7 +58,8 @@ Result<std::optional<ClientEvent>> event_of_line(std::string_view line, std::str
     const auto what = rest.read();
     if (!what) return fail(what.error());
     ClientEvent out{.type = *type, .process = *process, .what = normalized_name(what->text)};
-    if (rest.peek() == '\0') return out;
+    out.has_value = rest.peek() != '\0';
+    if (!out.has_value) return out;
     auto value = rest.read();
     if (!value) return fail(value.error().code, "cannot parse the operation's value as EDN");
     out.value = std::move(*value);
@@ -116,7 +117,13 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
   const Edn* const type = map.find("type");
   const Edn* const what = map.find("f");
   const Edn* const value = map.find("value");
-  if (type == nullptr || (what == nullptr && value == nullptr)) return std::nullopt;
+  if (type == nullptr) {
+    if (what == nullptr || map.find("process") == nullptr) return std::nullopt;
+    return fail(Errc::Corrupt,
+                "the event has no :type field; expected :invoke, :ok, :fail or :info");
+  }
+  const bool is_of_client = type_of(type->text) && map.find("process") != nullptr;
+  if (what == nullptr && value == nullptr && !is_of_client) return std::nullopt;
   constexpr std::size_t kMaxFields = 64;  // the check takes quadratic time
   if (map.items.size() <= 2 * kMaxFields) {
     if (const auto once = refuse_repeated_fields(map); !once) return fail(once.error());
@@ -131,6 +138,8 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
                                       excerpt(to_text(*process))));
     }
     out.process = *number;
+  } else {
+    out.has_process = false;
   }
   const auto known = type_of(type->text);
   if (!known) {
@@ -141,7 +150,8 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
   out.type = *known;
   out.what = what == nullptr || what->kind == Edn::Kind::Nil ? "txn" : normalized_name(what->text);
   if (out.what.starts_with(':')) out.what.erase(0, 1);
-  if (value != nullptr) out.value = *value;
+  out.has_value = value != nullptr;
+  if (out.has_value) out.value = *value;
   if (const Edn* const key = map.find("key")) out.key = to_text(*key);
   if (const Edn* const time = map.find("time")) out.time = time_of(time->text);
   return out;

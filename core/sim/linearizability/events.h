@@ -36,6 +36,10 @@ struct ClientEvent {
   // Its :time, as a whole part and billionths. Nothing if that is missing or not a number.
   std::optional<std::pair<std::int64_t, std::int64_t>> time = {};
 
+  // Whether it has these fields. A nil value is one that is there.
+  bool has_value = true;
+  bool has_process = true;
+
   bool is_read() const { return what == "read" || what == "get" || what == "r"; }
 };
 

@@ -39,6 +39,8 @@ class Reader {
   explicit Reader(const ValueTypes& shape) : shape_(shape) {}
 
   Result<void> take(const ClientEvent& event, std::size_t moment) {
+    if (const auto named = check_alike(has_processes_, event.has_process, "process", event); !named)
+      return named;
     if (event.type == ClientEvent::Type::Invoke) return begin(event, moment);
     const auto open = open_.find(pairing_of(event));
     if (open == open_.end()) {
@@ -87,6 +89,18 @@ class Reader {
   }
 
  private:
+  // A history of one client or one key may leave that field out, but then on every event.
+  static Result<void> check_alike(std::optional<bool>& earlier, bool has_field,
+                                  std::string_view field, const ClientEvent& event) {
+    // The fault injector's events belong to no client.
+    if (event.type == ClientEvent::Type::Info) return {};
+    if (!earlier) earlier = has_field;
+    if (earlier == has_field) return {};
+    return fail(Errc::Corrupt, text("this event has {} :{} field, unlike the earlier ones; "
+                                    "expected it on all of them or on none",
+                                    has_field ? "a" : "no", field));
+  }
+
   std::optional<std::string> value_of(const Edn& value) const {
     if (value.kind == Edn::Kind::Nil) return initial_of(shape_);
     const bool is_list = value.kind == Edn::Kind::List;
@@ -121,12 +135,20 @@ class Reader {
   }
 
   Result<std::vector<Operation>> steps_of(const Edn& transaction, bool is_answered) const {
+    if (transaction.kind != Edn::Kind::List) {
+      return fail(Errc::Corrupt, text("expected an :f field that names the operation, or a :value "
+                                      "that lists the steps of a transaction, found the value {}",
+                                      excerpt(to_text(transaction))));
+    }
     std::vector<Operation> out;
     for (const Edn& step : transaction.items) {
       Operation one;
       const bool is_whole = step.kind == Edn::Kind::List && step.items.size() >= 2;
       const Edn value = is_whole && step.items.size() > 2 ? step.items[2] : Edn();
-      if (!is_whole || !fill(one, step.items[0].text, value)) {
+      const bool is_known = is_whole && fill(one, step.items[0].text, value);
+      const bool needs_value =
+          one.kind == Kind::Read ? is_answered : is_known && step.items[0].text != "delete";
+      if (!is_known || (needs_value && step.items.size() < 3)) {
         return fail(Errc::Corrupt, text("expected each step of a transaction to be [:r KEY VALUE], "
                                         "[:w KEY VALUE] or [:append KEY VALUE], found {}",
                                         excerpt(to_text(step))));
@@ -190,6 +212,16 @@ class Reader {
                        "get, put, append, delete, acquire, release or txn",
                        excerpt(event.what)));
     }
+    const bool needs_value =
+        (one.kind == Kind::Write && event.what != "delete") || one.kind == Kind::Append;
+    if (needs_value && !event.has_value)
+      return fail(
+          Errc::Corrupt,
+          text("the {} has no :value field; expected the value that it writes", event.what));
+    if (one.kind != Kind::Transaction) {
+      if (const auto keyed = check_alike(has_keys_, event.key.has_value(), "key", event); !keyed)
+        return keyed;
+    }
     one.if_version = event.version;
     open_.emplace(pairing_of(event), all_.size());
     all_.push_back(std::move(one));
@@ -203,6 +235,11 @@ class Reader {
       if (!steps) return fail(steps.error());
       one.steps = std::move(*steps);
       return {};
+    }
+    if (one.kind == Kind::Read && !event.has_value) {
+      return fail(Errc::Corrupt,
+                  "the response to a read has no :value field; expected the value, or nil for an "
+                  "absent key");
     }
     const ValueParts parts = parts_of(event, shape_);
     one.version = event.version ? event.version : parts.version;
@@ -226,6 +263,8 @@ class Reader {
   std::map<Pairing, std::size_t> open_;  // the pending operations, as indexes into all_
   std::size_t unpaired_ = 0;
   std::string doubt_;
+  std::optional<bool> has_processes_;
+  std::optional<bool> has_keys_;
 };
 
 tl::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Error& error) {

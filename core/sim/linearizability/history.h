@@ -49,7 +49,7 @@ struct History {
   std::vector<Operation> operations = {};        // sorted by invocation
   std::optional<std::string> initial = {};       // the initial value of every key
   std::vector<std::string> ignored_fields = {};  // in the file's events, with no known meaning
-  // Why a valid order would not show that the store is linearizable: a line that may be an event could not be read, or
+  // Why the file allows no verdict: a line that may be an event could not be read, or
   // the events contradict each other. Empty = no reason.
   std::string doubt = {};
   std::vector<std::string> notes = {};  // what the verdict does not cover, such as skipped lines

@@ -72,6 +72,7 @@ Result<ClientEvent> call_of(const Edn& operation) {
   ClientEvent out{.process = client->value_or(0), .what = name_of_op(op)};
   if (const Edn* const key = input.find("Key")) out.key = to_text(*key);
   out.value = field_of(input, "Value");
+  out.has_value = input.find("Value") != nullptr;
   if (out.what == "put" || out.what == "write") {
     out.version = *version;
   } else if (version->value_or(0) != 0) {
@@ -86,6 +87,7 @@ Result<void> apply_error(std::string_view error, bool is_conditional, ClientEven
   if (error.empty() || error == "OK") return {};
   if (error == "ErrNoKey" && (event.is_read() || is_conditional)) {
     event.value = {};
+    event.has_value = true;
     event.version = 0;
     event.saw_another = is_conditional;
     if (is_conditional) event.type = ClientEvent::Type::Fail;
@@ -114,6 +116,8 @@ Result<ClientEvent> return_of(const Edn& operation, ClientEvent event) {
   const bool is_conditional = event.version.has_value();
   event.type = ClientEvent::Type::Ok;
   event.value = output.kind == Edn::Kind::Map ? field_of(output, "Value") : output;
+  event.has_value = output.kind == Edn::Kind::Map ? output.find("Value") != nullptr
+                                                  : operation.find("Output") != nullptr;
   // Go writes 0 for a version that the test did not fill in.
   event.version = version->value_or(0) == 0 ? std::nullopt : *version;
   const bool is_bare = output.kind != Edn::Kind::Map && !output.text.empty();

@@ -162,18 +162,37 @@ TEST(HistoryFiles, TransactionsAreAtomic) {
                     "1, :type :invoke, :value [[:r 5 nil]]", "1, :type :ok, :value [[:r 5 1]]"}));
 }
 
-TEST(HistoryFiles, ARegistersInitialValueMayBeZeroInsteadOfNil) {
+TEST(HistoryFiles, AnInitialValueCountsOnlyIfItIsGiven) {
   const std::vector<std::string> read{"0, :type :invoke, :f :txn, :value [[:r :x nil] [:r :y nil]]",
                                       "0, :type :ok, :f :txn, :value [[:r :x 0] [:r :y 0]]"};
   const std::vector<std::string> write{"1, :type :invoke, :f :txn, :value [[:w :y 2]]",
                                        "1, :type :ok, :f :txn, :value [[:w :y 2]]"};
 
-  EXPECT_EQ(verdict_on(maps({read[0], read[1], write[0], write[1]})),
-            "linearizable: a valid order exists for 2 operations, assuming an initial value of 0");
+  History history = *read_history("h", maps({read[0], read[1], write[0], write[1]}));
+  EXPECT_EQ(check_history(history).order, Order::None);
+  history.initial = "0";
+  EXPECT_EQ(check_history(history).order, Order::Exists);
   EXPECT_FALSE(fits({write[0], write[1], read[0], read[1]}));
   EXPECT_FALSE(fits({"0, :type :invoke, :f :read", "0, :type :ok, :f :read, :value nil",
                      "0, :type :invoke, :f :read", "0, :type :ok, :f :read, :value 0"}));
   EXPECT_FALSE(fits({"0, :type :invoke, :f :read", "0, :type :ok, :f :read, :value 5"}));
+}
+
+TEST(HistoryFiles, AMissingFieldIsAnErrorThatNamesItsLine) {
+  const std::string read = "0 :type :invoke :f :read";
+  const std::string txn = "0 :type :invoke :f :txn :value [[:w 1 2]]";
+  const std::vector<std::pair<std::string, const char*>> cases{
+      {maps({"0 :type :invoke :value 1"}), "h:1: expected an :f field"},
+      {maps({"0 :type :invoke"}), "h:1: expected an :f field"},
+      {maps({"0 :f :write :value 1"}), "h:1: the event has no :type field"},
+      {maps({"0 :type :invoke :f :write"}), "h:1: the write has no :value field"},
+      {"0 :invoke :write\n", "h:1: the write has no :value field"},
+      {maps({read, "0 :type :ok :f :read"}), "h:2: the response to a read has no :value"},
+      {maps({txn, "0 :type :ok :f :txn"}), "h:2: expected an :f field"},
+      {maps({"0 :type :invoke :f :txn :value [[:w 1]]"}), "h:1: expected each step"},
+      {maps({read}) + "{:type :ok :f :read :value 1}", "h:2: this event has no :process field"},
+      {maps({"1 :type :invoke :f :read :key 5", read}), "h:2: this event has no :key field"}};
+  for (const auto& [file, error] : cases) EXPECT_THAT(verdict_on(file), HasSubstr(error)) << file;
 }
 
 TEST(HistoryFiles, AHistoryWithOnlyFaultsIsLinearizable) {
@@ -292,7 +311,7 @@ TEST(HistoryFiles, AnEventBehindAPrefixIsChecked) {
 TEST(HistoryFiles, AnUnreadableEventLeavesTheVerdictUndecided) {
   for (const char* line :
        {"INFO {'process': 1, 'type': 'ok', 'f': 'read', 'value': 2}",
-        R"({"process":1,"typ":"ok","f":"read","value":2})",
+        R"({"proces":1,"typ":"ok","f":"read","value":2})",
         R"({"level":"info","event":{"process":1,"type":"ok","f":"read","value":2}})",
         R"({"msg":"{\"process\":1,\"type\":\"ok\",\"f\":\"read\"}"})",
         R"(cess":1,"type":"ok","f":"read","value":2})"}) {

@@ -15,11 +15,11 @@ endif()
 orrery_library(platform
   SOURCES
     data_dir.cc destination.cc disk_quota.cc files.cc interrupt.cc line_editor.cc parent_process.cc print.cc real_path.cc system_calls.cc
-    temp_directory.cc temp_scope.cc terminal.cc user_directories.cc wake_pipe.cc worker_pool.cc archive/lazy_file_copy.cc
+    temp_directory.cc temp_scope.cc terminal.cc unsaved_file.cc user_directories.cc wake_pipe.cc worker_pool.cc archive/lazy_file_copy.cc
     archive/read_data_dir.cc archive/sparse_file_writer.cc archive/unpack.cc archive/extract.cc
     archive/name_encoding.cc usable_cores.cc key_decoder.cc foreground_program.cc
     disk_mirror/disk_mirror.cc disk_mirror/memory_mapped_wal.cc disk_mirror/fsync_thread_pool.cc sandbox/child_process.cc
-    sandbox/coprocess.cc sandbox/filesystem_jail.cc sandbox/free_memory.cc sandbox/interpreter_shims.cc
+    sandbox/coprocess.cc sandbox/environment.cc sandbox/filesystem_jail.cc sandbox/free_memory.cc sandbox/interpreter_shims.cc
     sandbox/resource_limits.cc sandbox/sandbox.cc sandbox/seccomp_filter.cc system_layer_${system}.cc poller_${system}.cc
   USES base disk
   LINKS ${ORRERY_EDITLINE} ${seccomp} LibArchive::LibArchive ZLIB::ZLIB)

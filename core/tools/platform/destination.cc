@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
+#include "platform/unsaved_file.h"
 
 namespace orrery::platform {
 
@@ -22,10 +23,8 @@ bool names_descriptor(const std::string& path) {
 
 // Permission bits do not reveal a read-only file system or a quota, so this creates a file and removes it.
 Result<void> try_creating(const std::string& beside, const std::string& shown) {
-  const std::string probe = text("{}.new-{}", beside, ::getpid());
-  const Descriptor file(::open(probe.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
-  if (!file.is_open()) return failed("write", shown);
-  ::unlink(probe.c_str());
+  UnsavedFile probe(beside, 0600);
+  if (!probe.file().is_open()) return failed("write", shown);
   return {};
 }
 
@@ -43,6 +42,12 @@ std::string link_target(const std::string& path) {
   return at.string();
 }
 
+std::string resolved_path(const std::string& path) {
+  std::error_code error;
+  return std::filesystem::weakly_canonical(std::filesystem::absolute(link_target(path), error),
+                                           error);
+}
+
 bool is_stream(const std::string& path) {
   struct stat facts = {};
   const bool is_special =
@@ -54,12 +59,30 @@ bool is_same_file(const std::string& one, const std::string& other) {
   if (one.empty() || other.empty()) return false;
   std::error_code error;
   if (std::filesystem::equivalent(one, other, error)) return true;
-  const auto whole = [&](const std::string& path) {
-    return std::filesystem::weakly_canonical(std::filesystem::absolute(link_target(path), error),
-                                             error);
-  };
-  const std::filesystem::path first = whole(one);
-  return !first.empty() && first == whole(other);
+  const std::string first = resolved_path(one);
+  return !first.empty() && first == resolved_path(other);
+}
+
+bool holds_data(const std::string& path) {
+  struct stat facts = {};
+  return ::stat(path.c_str(), &facts) == 0 && S_ISREG(facts.st_mode) && facts.st_size > 0 &&
+         !is_stream(path);
+}
+
+std::string numbered_path(const std::string& path, int number) {
+  if (number == 1) return path;
+  const std::size_t name = path.rfind('/') + 1;
+  const std::size_t dot = path.rfind('.');
+  const std::size_t at = dot == std::string::npos || dot <= name ? path.size() : dot;
+  return text("{}-{}{}", path.substr(0, at), number, path.substr(at));
+}
+
+Result<std::string> write_new_file(const std::string& path, std::string_view bytes,
+                                   const FileWriteOptions& how) {
+  std::string unused = path;
+  for (int number = 2; holds_data(unused) && read_file(unused).value_or("") != bytes; ++number)
+    unused = numbered_path(path, number);
+  return write_file(unused, bytes, how).map([&] { return unused; });
 }
 
 Result<void> check_destination(const std::string& path, const std::vector<std::string>& inputs) {

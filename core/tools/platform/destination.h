@@ -4,18 +4,30 @@
 
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
+#include "platform/files.h"
 
 namespace orrery::platform {
 
 // The path that a write to `path` changes, after following symbolic links. The file need not exist.
 std::string link_target(const std::string& path);
+// The same as an absolute path, in which no folder is a symbolic link either. Empty on an error.
+std::string resolved_path(const std::string& path);
 // Whether the path is a device, a pipe or an open descriptor such as /dev/stdout, which cannot be replaced.
 bool is_stream(const std::string& path);
 // Whether both paths lead to the same file or directory, even if it does not exist yet.
 bool is_same_file(const std::string& one, const std::string& other);
+// Whether a write would destroy something: the path is a regular file, and not an empty one.
+bool holds_data(const std::string& path);
+
+// "runs/a-2.orrery" for "runs/a.orrery" and 2. Number 1 is the path itself.
+std::string numbered_path(const std::string& path, int number);
+// Writes to `path`, or to the first free numbered path if a file with other bytes is there. Returns the one it took.
+Result<std::string> write_new_file(const std::string& path, std::string_view bytes,
+                                   const FileWriteOptions& how = {});
 
 // Checks that write_file() can write the path and would replace none of `inputs`. Changes nothing. An empty path
 // stands for no output and passes.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstdio>
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
@@ -14,6 +13,7 @@
 #include "platform/disk_quota.h"
 #include "platform/file_descriptor.h"
 #include "platform/system_calls.h"
+#include "platform/unsaved_file.h"
 
 namespace orrery::platform {
 
@@ -73,18 +73,13 @@ Result<void> write_file(const std::string& path, std::string_view bytes,
   // A rename ignores the permissions of the file that it replaces.
   if (::access(path.c_str(), W_OK) != 0 && errno != ENOENT) return failed("write", path);
   const std::string target = link_target(path);
-  const std::string beside = text("{}.new-{}", target, ::getpid());
-  Descriptor file(::open(beside.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
-                         mode_for(path, how.is_private)));
-  if (!file.is_open()) return failed("write", path);
-  const bool kept = write_all(file.number(), bytes) &&
+  if (how.is_synced) remove_abandoned_files(target);
+  UnsavedFile unsaved(target, mode_for(path, how.is_private));
+  Descriptor& file = unsaved.file();
+  const bool kept = file.is_open() && write_all(file.number(), bytes) &&
                     (!how.is_synced || ::fsync(file.number()) == 0) && file.close() &&
-                    ::rename(beside.c_str(), target.c_str()) == 0;
-  if (!kept) {
-    const auto error = failed("write", path);
-    ::unlink(beside.c_str());
-    return error;
-  }
+                    unsaved.rename_to(target);
+  if (!kept) return failed("write", path);
   if (how.is_synced) sync_folder(target);
   return {};
 }

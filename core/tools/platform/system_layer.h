@@ -50,6 +50,10 @@ int wait_for_signal(const sigset_t& signals, int timeout_ms);
 std::uint64_t cpu_ms_of_process(pid_t process);
 // The same for a process group, including the processes that were waited for. 0 if the system cannot tell.
 std::uint64_t cpu_ms_of_group(pid_t group);
+// The number of processes in a group. 0 if the system cannot tell.
+std::uint64_t size_of_group(pid_t group);
+// The number of processes and threads of all users. 0 if the system cannot tell.
+std::uint64_t tasks_of_system();
 // The number of cores that this process may be scheduled on.
 std::uint32_t schedulable_cores();
 // The absolute path of this process's executable, or an empty string.

@@ -7,6 +7,7 @@
 #include <sys/prctl.h>
 #include <sys/sendfile.h>
 #include <sys/socket.h>
+#include <sys/sysinfo.h>
 #include <thread>
 #include <unistd.h>
 
@@ -116,6 +117,20 @@ std::uint64_t cpu_ms_of_group(pid_t group) {
     if (id && ::getpgid(*id) == group) ticks += sum_of_stat_fields(name, kUserTime, 4);
   }
   return ticks_to_ms(ticks);
+}
+
+std::uint64_t size_of_group(pid_t group) {
+  const auto is_in_group = [&](const std::string& name) {
+    const auto id = whole_number<pid_t>(name);
+    return id && ::getpgid(*id) == group;
+  };
+  return static_cast<std::uint64_t>(std::ranges::count_if(names_in("/proc"), is_in_group));
+}
+
+// sysinfo(2) also works where /proc may not be read.
+std::uint64_t tasks_of_system() {
+  struct sysinfo facts = {};
+  return ::sysinfo(&facts) == 0 ? facts.procs : 0;
 }
 
 std::uint32_t schedulable_cores() {

@@ -126,6 +126,14 @@ std::uint64_t cpu_ms_of_group(pid_t /*group*/) {
   return 0;
 }
 
+std::uint64_t size_of_group(pid_t /*group*/) {
+  return 0;
+}
+
+std::uint64_t tasks_of_system() {
+  return 0;
+}
+
 std::uint32_t schedulable_cores() {
   return std::thread::hardware_concurrency();
 }

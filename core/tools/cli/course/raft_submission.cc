@@ -91,6 +91,8 @@ std::string run_build_command(const std::string& line, const std::string& folder
   if (ended->how == platform::ProcessEnd::Waited) {
     return text("{} was stopped after waiting for {} s\n", line, kLimits.idle_ms / 1000);
   }
+  if (ended->how == platform::ProcessEnd::Overstepped && !ended->report.empty())
+    return text("{} was stopped, because it tried to {}\n", line, ended->report.substr(0, 200));
   return text("{} failed: {}\n", line, ended->printed.substr(0, 2'000));
 }
 

@@ -9,6 +9,7 @@
 #include <unistd.h>
 #include <utility>
 
+#include "platform/sandbox/environment.h"
 #include "platform/sandbox/resource_limits.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/system_calls.h"
@@ -99,13 +100,13 @@ Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const L
   if (!input_pipe.to.is_open() || !output_pipe.to.is_open() || !beside.to.is_open()) {
     return failed("create a pipe for", argv.front());
   }
-  // A forgotten breakpoint() would read the requests as debugger commands. The first of two settings counts.
-  std::string no_debugger = "PYTHONBREAKPOINT=0";
-  std::vector<char*> environment{no_debugger.data()};
-  for (char** one = environ; *one != nullptr; ++one) environment.push_back(*one);
-  environment.push_back(nullptr);
+  // A forgotten breakpoint() would read the requests as debugger commands.
+  ChildEnvironment environment(paths.is_anywhere() ? Variables::All : Variables::Listed, paths.own,
+                               {"PYTHONBREAKPOINT=0"});
+  const std::uint64_t max_tasks = task_limit();
   auto process = Child::start(argv, [&] {
-    environ = environment.data();
+    environment.install();
+    set_limit(RLIMIT_NPROC, max_tasks);
     ::setsid();
     ::dup2(input_pipe.from.number(), STDIN_FILENO);
     ::dup2(output_pipe.to.number(), STDOUT_FILENO);

@@ -1,6 +1,7 @@
 #include "platform/sandbox/filesystem_jail.h"
 
 #include <algorithm>
+#include <atomic>
 #include <cstdint>
 #include <cstdlib>
 #include <fcntl.h>
@@ -28,6 +29,11 @@ constexpr const char* kAllowUnconfined = "ORRERY_ALLOW_UNCONFINED";
 constexpr const char* kNoLandlock =
     "this system cannot confine a program to a directory: Landlock (Linux 5.13 or later) is "
     "missing or disabled";
+
+std::atomic<int>& confined_works() {
+  static std::atomic<int> count = 0;
+  return count;
+}
 
 }  // namespace
 
@@ -180,11 +186,17 @@ Result<void> do_within(const SandboxPaths& paths, const std::function<void()>& w
   const auto rules = rules_or_none(paths);
   if (!rules) return fail(rules.error());
   bool is_within = true;
+  ++confined_works();
   std::thread([&] {
     is_within = !rules->is_open() || enter(rules->number());
     if (is_within) work();
   }).join();
+  --confined_works();
   return is_within ? Result<void>() : failed("keep a program within", paths.own);
+}
+
+bool is_working_within() {
+  return confined_works() > 0;
 }
 
 Result<void> stay_within(const std::string& own, const std::vector<std::string>& readable) {

@@ -42,6 +42,8 @@ bool enter(int rules);
 // Runs the work on a separate thread that is restricted to the paths. The caller stays unrestricted. If the
 // restriction fails, the work is not run.
 Result<void> do_within(const SandboxPaths& paths, const std::function<void()>& work);
+// Whether such work is under way, so that a program which starts now may be a stranger's.
+bool is_working_within();
 
 // Permanently lets the process write only in `own`, and read only there and in `readable`. Fails without Landlock.
 Result<void> stay_within(const std::string& own, const std::vector<std::string>& readable);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "platform/system_layer.h"
+
 namespace orrery::platform {
 
 void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t max_value) {
@@ -10,6 +12,11 @@ void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t max_value) {
     max_value = std::min<std::uint64_t>(max_value, known.rlim_max);
   const rlimit both{max_value, max_value};
   ::setrlimit(what, &both);
+}
+
+std::uint64_t task_limit() {
+  constexpr std::uint64_t kMoreTasks = 1024;
+  return tasks_of_system() + kMoreTasks;
 }
 
 void limit_own_memory([[maybe_unused]] decltype(RLIMIT_AS) what,

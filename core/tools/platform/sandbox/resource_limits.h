@@ -13,4 +13,8 @@ void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t max_value);
 // with a sanitizer, whose shadow memory alone exceeds any limit.
 void limit_own_memory(decltype(RLIMIT_AS) what, std::uint64_t bytes);
 
+// A value for RLIMIT_NPROC that leaves a new program about a thousand processes and threads. That limit counts all of
+// the user's, even those that a container hides, so it begins at the number that the whole system has now.
+std::uint64_t task_limit();
+
 }  // namespace orrery::platform

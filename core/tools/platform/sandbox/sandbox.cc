@@ -10,10 +10,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/text.h"
 #include "platform/sandbox/child_process.h"
 #include "platform/sandbox/resource_limits.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 
@@ -65,6 +67,7 @@ class Watch {
       of_group_ += sum - std::min(sum, last_sum_);
       last_sum_ = sum;
       scanned_at_ = now;
+      processes_ = size_of_group(process_.id());
     }
     return std::max(process_.computed(), of_group_);
   }
@@ -76,6 +79,10 @@ class Watch {
       return ProcessEnd::Talked;
     const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
     const std::uint64_t computed = cpu_time(now);
+    if (processes_ > limits_.processes) {
+      out_.report = text("run more than {} processes at once", limits_.processes);
+      return ProcessEnd::Overstepped;
+    }
     if (computed != computed_) alive_ = now;
     computed_ = computed;
     if (computed > limits_.cpu_ms) return ProcessEnd::OutOfTime;
@@ -113,6 +120,7 @@ class Watch {
   std::uint64_t scanned_at_ = alive_;
   std::uint64_t last_sum_ = 0;
   std::uint64_t of_group_ = 0;
+  std::uint64_t processes_ = 0;
   std::array<pollfd, 2> streams_;
   Ended out_;
 };
@@ -128,7 +136,12 @@ Result<Ended> run(const std::vector<std::string>& argv, const Limits& limits,
   if (!filter) return fail(filter.error());
   const auto rules = rules_or_none(paths);
   if (!rules) return fail(rules.error());
+  ChildEnvironment environment(limits.variables, paths.own);
+  const std::uint64_t max_tasks = task_limit();
   auto process = Child::start(argv, [&] {
+    environment.install();
+    // The watch counts processes only now and then. In between, the kernel holds back a flood of them.
+    set_limit(RLIMIT_NPROC, max_tasks);
     // Without a terminal of its own, and with all that it starts in one group.
     ::setsid();
     ::dup2(::open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);

@@ -1,5 +1,5 @@
-// Runs an untrusted program in a sandbox, with limits on time, memory, output, files and system calls. Exceeding any
-// limit kills the program and all of its descendants.
+// Runs an untrusted program in a sandbox, with limits on time, memory, output, processes, files and system calls.
+// Exceeding any limit kills the program and all of its descendants.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "platform/sandbox/environment.h"
 #include "platform/sandbox/filesystem_jail.h"
 
 namespace orrery::platform {
@@ -20,6 +21,8 @@ struct Limits {
   bool counts_resident_memory = false;
   std::uint64_t written = std::uint64_t{1} << 30U;   // the largest file that it may write
   std::uint64_t printed = std::uint64_t{64} * 1024;  // bytes
+  std::uint64_t processes = 256;                     // of a build step, at one time
+  Variables variables = Variables::Listed;
 };
 
 enum class ProcessEnd : std::uint8_t {

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 
 #include "base/text.h"
+#include "platform/destination.h"
 #include "platform/system_calls.h"
 
 namespace orrery::net {
@@ -15,20 +16,11 @@ constexpr int kMaxRecords = 10'000;  // beside each other
 // The file contains keys, values and tokens.
 constexpr mode_t kOwnerOnly = 0600;
 
-// "runs/a-2.orrery" of "runs/a.orrery"
-std::string numbered(const std::string& path, int number) {
-  if (number == 1) return path;
-  const std::size_t name = path.rfind('/') + 1;
-  const std::size_t dot = path.rfind('.');
-  const std::size_t at = dot == std::string::npos || dot <= name ? path.size() : dot;
-  return text("{}-{}{}", path.substr(0, at), number, path.substr(at));
-}
-
 }  // namespace
 
 Result<std::unique_ptr<RecordFile>> RecordFile::open(const std::string& path) {
   for (int number = 1; number <= kMaxRecords; ++number) {
-    std::string name = numbered(path, number);
+    std::string name = platform::numbered_path(path, number);
     const int descriptor =
         ::open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, kOwnerOnly);
     if (descriptor >= 0) {

@@ -130,7 +130,10 @@ FaultTrial Baseline::conclude(scenario::LinePlayer& player, scenario::UserLines 
   out.meets_condition = has_sent_all && !condition_.empty() &&
                         script::holds(condition_, player.run().terms(condition_)).value_or(false);
   if (!play_waits(player, end, out, progress)) out.state = TrialState::Stuck;
-  const scenario::WitnessedRun seen{player.world(), player.witness(), fired_in(player)};
+  const sim::Timeline& timeline = player.run().timeline();
+  const scenario::WitnessedRun seen{
+      player.world(), player.witness(), fired_in(player),
+      player.run().monitor().violations_on(timeline, timeline.branch())};
   out.results.reserve(lines.size());
   for (const UserLine& line : lines) {
     if (!progress.lasts(0, 0)) return {.state = TrialState::Stopped};

@@ -48,6 +48,11 @@ std::vector<bool> lines_of_symptom(const Goal& goal, const FaultTrial& trial) {
   std::vector<bool> out(trial.results.size());
   for (std::size_t i = 0; i < out.size(); ++i) {
     const ClientResult& got = trial.results[i].client;
+    // The checks say which results matter to the user.
+    if (goal.kind == Goal::Kind::FailedCheck) {
+      out[i] = true;
+      continue;
+    }
     if (goal.kind == Goal::Kind::BrokenGuarantee) {
       out[i] = got.kind >= ClientResult::Kind::Stale;
       continue;
@@ -124,7 +129,11 @@ FindCheck::FindCheck(const Baseline& baseline, UserReport report)
 }
 
 std::string FindCheck::evidence_in(const FaultTrial& trial) const {
-  if (trial.results.empty() || !trial.is_playable) return {};
+  if (trial.results.empty()) return {};
+  // The script of a failed check is meant to stop there.
+  const bool stops_at_goal =
+      report_.goal && report_.goal->kind == Goal::Kind::FailedCheck && first_failed_check(trial);
+  if (!trial.is_playable && !stops_at_goal) return {};
   if (end_.is_at_failed_expect && std::ranges::any_of(trial.lines, is_failed_expect)) return {};
   return report_.goal ? evidence_of(*report_.goal, trial, trial.lines) : "every `expect` holds";
 }

@@ -89,12 +89,27 @@ std::optional<AddedCommand> passing_error(const Find& find, const FaultSearch& s
   return std::nullopt;
 }
 
+// `play` fails a script that does not expect its violation. Empty if there is none.
+std::string violation_fact(const Find& find, const FaultSearch& search,
+                           const ProgressCallback& progress) {
+  const Violations& broken =
+      find.trial.broken.empty() ? search.baseline().unchanged().broken : find.trial.broken;
+  if (broken.empty()) return {};
+  std::string fact = text("violations({}) > 0", quoted(broken.front().invariant));
+  return holds_in_script(fact, SIZE_MAX, find, search.baseline(), progress) ? fact : "";
+}
+
 // What holds with the faults, and not in the control.
 std::string expectation_of(const Find& find, const FaultSearch& search,
                            const ProgressCallback& progress) {
   const std::optional<Goal>& goal = search.report().goal;
   if (!goal) return {};
-  if (goal->kind == Goal::Kind::Condition) return goal->text;
+  // That script fails as it is, like the user's test.
+  if (goal->kind == Goal::Kind::FailedCheck) return {};
+  if (goal->kind == Goal::Kind::Condition) {
+    const std::string fact = violation_fact(find, search, progress);
+    return fact.empty() ? goal->text : text("{}\nexpect {}", fact, goal->text);
+  }
   std::vector<std::string> facts;
   const sim::World& world = *find.trial.world;
   for (const std::string& term : visible_terms(world)) {
@@ -102,11 +117,8 @@ std::string expectation_of(const Find& find, const FaultSearch& search,
     const auto fact = fact_about(term, world);
     if (fact && find.control && fact != fact_about(term, *find.control)) facts.push_back(*fact);
   }
-  if (goal->kind == Goal::Kind::BrokenGuarantee) {
-    const std::string fact =
-        text("violations({}) > 0", quoted(find.trial.broken.front().invariant));
-    if (holds_in_script(fact, SIZE_MAX, find, search.baseline(), progress)) facts.push_back(fact);
-  }
+  if (std::string fact = violation_fact(find, search, progress); !fact.empty())
+    facts.push_back(std::move(fact));
   return joined(facts, " and ");
 }
 
@@ -127,13 +139,16 @@ std::string script_of(const Find& find, const FaultSearch& search,
   std::vector<AddedCommand> added = find.commands();
   if (const auto error = passing_error(find, search, progress)) added.insert(added.begin(), *error);
   const scenario::UserLines& lines = find.trial.lines;
+  const std::optional<Goal>& goal = search.report().goal;
   for (std::size_t i = 0; i <= lines.size(); ++i) {
     for (const AddedCommand& one : added) {
       if (one.line == i) out += one.text + "\n";
     }
     if (i == lines.size()) break;
     // A script ends at a line that fails.
-    const bool is_skipped = !lines[i].error.empty() && lines[i].begin == lines[i].end;
+    const bool is_goal =
+        goal && goal->kind == Goal::Kind::FailedCheck && first_failed_check(find.trial) == i;
+    const bool is_skipped = !lines[i].error.empty() && lines[i].begin == lines[i].end && !is_goal;
     out += is_skipped ? comment_of(lines[i].text + ": " + lines[i].error)
                       : script::with_shell_syntax_quoted(lines[i].text) + "\n";
   }

@@ -72,9 +72,19 @@ bool shows_goal(const Goal& goal, const scenario::UserLine& line, const result::
       return (goal.line.empty() || line.text == goal.line) &&
              is_same_error(goal.message, got.error) && (!goal.effect || goal.effect == got.effect);
     case GoalKind::BrokenGuarantee:
+    case GoalKind::FailedCheck:
     case GoalKind::Condition: return false;
   }
   return false;
+}
+
+std::optional<std::size_t> first_failed_check(const FaultTrial& trial) {
+  using Kind = scenario::UserLine::Kind;
+  for (std::size_t i = 0; i < trial.results.size(); ++i) {
+    const Kind kind = trial.lines[i].kind;
+    if ((kind == Kind::Check || kind == Kind::Invariant) && trial.results[i].is_bad) return i;
+  }
+  return std::nullopt;
 }
 
 std::span<const GoalRow> symptom_rows() {
@@ -89,7 +99,10 @@ bool fits(const GoalRow& symptom, const Baseline& baseline) {
 std::string evidence_of(const Goal& goal, const FaultTrial& trial,
                         const scenario::UserLines& lines) {
   if (goal.kind == GoalKind::Condition) return trial.meets_condition ? goal.text + " holds" : "";
-  if (goal.kind == GoalKind::BrokenGuarantee && !trial.broken.empty()) {
+  const bool is_of_checks = goal.kind == GoalKind::FailedCheck;
+  if (const auto failed = is_of_checks ? first_failed_check(trial) : std::nullopt)
+    return text("`{}` fails", lines[*failed].text);
+  if ((goal.kind == GoalKind::BrokenGuarantee || is_of_checks) && !trial.broken.empty()) {
     return text("{} is violated: {}",
                 narration::invariant_text_and_name(trial.broken.front().invariant),
                 trial.broken.front().sentence);

@@ -22,6 +22,7 @@ struct Goal {
     LostLease,
     TwoHolders,
     BrokenGuarantee,
+    FailedCheck,  // whatever makes `play` fail: an `expect`, an `always` or a broken guarantee
     Error,
     Condition,
   };
@@ -41,6 +42,8 @@ struct GoalRow {
   std::string_view needs;  // what a scenario must have; empty = nothing
 };
 
+inline constexpr std::string_view kFailedCheck = "failed-check";
+
 std::span<const GoalRow> symptom_rows();
 // Whether the scenario has the requests that this symptom needs.
 bool fits(const GoalRow& symptom, const Baseline& baseline);
@@ -49,6 +52,9 @@ bool fits(const GoalRow& symptom, const Baseline& baseline);
 Result<Goal> parse_goal(const std::string& text);
 // Errors: the scenario cannot show the goal, whatever the fault.
 Result<void> check_goal(const Goal& goal, const Baseline& baseline);
+
+// The index of the first line that is a failed `expect` or a violated `always`.
+std::optional<std::size_t> first_failed_check(const FaultTrial& trial);
 
 // Whether this result of a line is the goal. Never true for a condition or a broken guarantee.
 bool shows_goal(const Goal& goal, const scenario::UserLine& line, const result::ClientResult& got);

@@ -189,6 +189,7 @@ Result<Goal> parse_goal(const std::string& written) {
   const std::string goal(trimmed(written));
   const auto symptom = std::ranges::find(symptom_rows(), goal, &GoalRow::name);
   if (symptom != symptom_rows().end()) return Goal{symptom->kind, goal};
+  if (goal == kFailedCheck) return Goal{Goal::Kind::FailedCheck, goal};
   auto condition = script::parse_invariant(goal);
   if (condition) return Goal{Goal::Kind::Condition, goal, *std::move(condition)};
   if (const GoalRow* meant = nearest_symptom(goal)) {

@@ -18,18 +18,28 @@ bool is_binary(std::string_view bytes) {
   return false;
 }
 
+std::string escaped_cell_text(std::string_view bytes) {
+  const std::string literal = quoted(bytes);
+  return literal.substr(1, literal.size() - 2);
+}
+
+// `marked` are the first characters before which it puts an apostrophe.
+std::string quoted_cell(std::string_view text, std::string_view marked) {
+  const bool is_marked = !text.empty() && marked.find(text.front()) != std::string_view::npos;
+  std::string out = is_marked ? "\"'" : "\"";
+  for (const char c : text) out += c == '"' ? "\"\"" : std::string(1, c);
+  return out + "\"";
+}
+
 }  // namespace
 
 std::string csv_cell(std::string_view text) {
-  if (is_binary(text)) {
-    const std::string literal = quoted(text);
-    return csv_cell(std::string_view(literal).substr(1, literal.size() - 2));
-  }
-  constexpr std::string_view kFormula = "=+-@\t\r";
-  const bool is_formula = !text.empty() && kFormula.find(text.front()) != std::string_view::npos;
-  std::string out = is_formula ? "\"'" : "\"";
-  for (const char c : text) out += c == '"' ? "\"\"" : std::string(1, c);
-  return out + "\"";
+  return quoted_cell(is_binary(text) ? escaped_cell_text(text) : std::string(text), "=+-@\t\r");
+}
+
+std::string csv_data_cell(std::string_view bytes) {
+  const bool is_escaped = is_binary(bytes) || bytes.find('\\') != std::string_view::npos;
+  return quoted_cell(is_escaped ? escaped_cell_text(bytes) : std::string(bytes), "=+-@\t\r'");
 }
 
 std::string csv_line(const std::vector<std::string>& cells) {

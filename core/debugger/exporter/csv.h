@@ -12,6 +12,9 @@ namespace orrery::exporter {
 
 // Returns a quoted cell, for text that users typed or stored.
 std::string csv_cell(std::string_view text);
+// The same for a key or value, which a reader must be able to restore. A backslash always begins an escape, and a
+// leading apostrophe is always an added one.
+std::string csv_data_cell(std::string_view bytes);
 // Returns one CSV line, including its line ending.
 std::string csv_line(const std::vector<std::string>& cells);
 

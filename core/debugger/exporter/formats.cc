@@ -5,6 +5,7 @@
 
 #include "exporter/requests.h"
 #include "exporter/tables.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::exporter {
 namespace {
@@ -79,6 +80,14 @@ constexpr std::array kFormats{
 
 std::span<const Format> formats() {
   return kFormats;
+}
+
+Result<void> check_exportable(const Format& format, const sim::Timeline& timeline) {
+  const bool reads_store = format.name == "keys" || format.name == "changes";
+  if (!reads_store || sim::find_furthest(timeline.world()) != nullptr) return {};
+  return fail(Errc::InvalidState,
+              "no etcd member is running at this step of the run, so there is no store to export; "
+              "restart a member first");
 }
 
 const Format* find_format(std::string_view name) {

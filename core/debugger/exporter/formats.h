@@ -26,6 +26,8 @@ struct Format {
 std::span<const Format> formats();
 // Null = there is none of this name.
 const Format* find_format(std::string_view name);
+// Fails if the output would be empty only because the run ends with all members down.
+Result<void> check_exportable(const Format& format, const sim::Timeline& timeline);
 
 // Writes two lines per event: its text, and then its host and vector clock. Heartbeats are left out.
 // from: bitbucket.org/bestchai/shiviz (log parsing: the default expression)

@@ -1,5 +1,6 @@
 #include "exporter/requests.h"
 
+#include <algorithm>
 #include <map>
 #include <vector>
 
@@ -12,15 +13,24 @@
 namespace orrery::exporter {
 namespace {
 
+// Quotes a key or value that could be mistaken for the words around it.
+std::string datum_text(BytesView bytes) {
+  const auto is_plain = [](char c) {
+    return c > ' ' && c < '\x7f' && std::string_view("*,;\"'\\").find(c) == std::string_view::npos;
+  };
+  return std::ranges::all_of(bytes, is_plain) ? std::string(bytes) : quoted(bytes);
+}
+
 // "/a", "/a/*" for all that begin with it, "/a to /b"
 std::string whole_keys(BytesView key, BytesView end) {
-  std::string from(key);
+  const std::string from(key);
   const std::string to(end);
-  if (to.empty()) return from;
+  if (to.empty()) return datum_text(from);
   std::string next = from;
   if (!next.empty()) next.back() = static_cast<char>(next.back() + 1);
-  if (!from.empty() && next == to) return from + "*";
-  return text("{} to {}", from, to == std::string(1, '\0') ? "the end" : to);
+  if (!from.empty() && next == to) return datum_text(from) + "*";
+  return text("{} to {}", datum_text(from),
+              to == std::string(1, '\0') ? "the end" : datum_text(to));
 }
 
 std::string value_size_text(BytesView value) {
@@ -49,7 +59,7 @@ std::string describe_compare(const rpc::Compare& one) {
   const bool is_value = one.target == rpc::CompareTarget::Value;
   return text("{} {} {} {}", narration::compare_target_text(one.target),
               whole_keys(one.key, one.range_end), narration::compare_sign_text(one.result),
-              is_value ? std::string(one.value.view()) : text("{}", one.number));
+              is_value ? datum_text(one.value.view()) : text("{}", one.number));
 }
 
 std::string describe_txn(const rpc::TxnRequest& txn);

@@ -33,8 +33,8 @@ std::string seconds_text(Nanos when) {
 }
 
 Cells row_of(const mvccpb::KeyValue& one) {
-  return {csv_cell(one.key),   number(one.create_revision), number(one.mod_revision),
-          number(one.version), number(one.lease.value()),   csv_cell(one.value)};
+  return {csv_data_cell(one.key), number(one.create_revision), number(one.mod_revision),
+          number(one.version),    number(one.lease.value()),   csv_data_cell(one.value)};
 }
 
 std::string_view role_text(raft::RoleName role) {
@@ -45,8 +45,17 @@ std::string_view role_text(raft::RoleName role) {
 
 std::string call_outcome_cell(const narration::Bar& call, bool is_open) {
   if (is_open) return "waits";
-  if (call.tone == narration::Tone::Safe) return "answered";
-  return "refused or given up";
+  // A transaction whose comparison has failed is answered too.
+  return call.tone == narration::Tone::Lost ? "refused or given up" : "answered";
+}
+
+// A bar's label is cut short, which would make long keys and values look alike.
+std::string request_cell(const narration::Bar& bar, const sim::World& world) {
+  const client::Client* client = sim::find_client(world, bar.client);
+  const client::Call* call = client == nullptr ? nullptr : client->calls().find(bar.call);
+  const bool is_cut = bar.label.find("\u2026") != std::string::npos;
+  if (!is_cut || call == nullptr || call->line.empty()) return csv_cell(bar.label);
+  return csv_cell(call->line);
 }
 
 }  // namespace
@@ -63,8 +72,9 @@ std::string steps_table(const RunTrace& trace, const ProgressCallback& progress_
 }
 
 std::string members_table(const sim::Timeline& timeline, const ProgressCallback& /*short*/) {
-  std::string out = csv_line({"member", "state", "role", "term", "commit", "applied", "revision",
-                              "compacted", "last entry"});
+  const Cells header{"member",  "state",    "role",      "term",      "commit",
+                     "applied", "revision", "compacted", "last entry"};
+  std::string out = csv_line(header);
   const sim::World& world = timeline.world();
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
@@ -81,6 +91,7 @@ std::string members_table(const sim::Timeline& timeline, const ProgressCallback&
       row.push_back(number(std::max<std::int64_t>(0, memory.store.compact_revision())));
       row.push_back(number(memory.raft.log().last_index().value()));
     }
+    row.resize(header.size());
     out += csv_line(row);
   }
   return out;
@@ -139,7 +150,8 @@ std::string calls_table(const sim::Timeline& timeline, const ProgressCallback& p
     const bool is_open = one.to == 0 || one.to > timeline.position();
     const std::string outcome = call_outcome_cell(one, is_open);
     out += csv_line({text("c{}", one.client), number(one.call), number(one.from),
-                     is_open ? std::string() : number(one.to), outcome, csv_cell(one.label)});
+                     is_open ? std::string() : number(one.to), outcome,
+                     request_cell(one, timeline.world())});
   }
   return out;
 }

@@ -63,6 +63,7 @@ target_include_directories(orrery_gui PUBLIC ${PROJECT_SOURCE_DIR}
 target_compile_definitions(orrery_gui
   PUBLIC QT_NO_CAST_FROM_ASCII QT_NO_FOREACH QT_NO_KEYWORDS QT_USE_QSTRINGBUILDER)
 target_link_libraries(orrery_gui PUBLIC Qt6::Widgets orrery_session orrery_scene orrery_course orrery_fuzz orrery_exporter
+  orrery_anonymize
   PRIVATE orrery_warnings)
 
 if(ORRERY_ADD_ONS)

@@ -30,6 +30,8 @@
 #include "gui/session/explainer.h"
 #include "gui/session/figure/story.h"
 #include "platform/user_directories.h"
+#include "real_etcd/anonymize/shareable_run.h"
+#include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_file.h"
 #include "session/shared_page.h"
 #include "session/web_app_file.h"
@@ -69,13 +71,32 @@ Print print_of(const Picture& picture, const Theme& theme) {
   return {pixels, drawing.svg()};
 }
 
+Error refusal_to_share(const Error& error) {
+  return {error.code,
+          text("This run cannot be anonymized: {}. To publish its data as it is, save it "
+               "and use `orrery share --real-data`.",
+               error.detail)};
+}
+
+struct WebPage {
+  std::string html;
+  bool has_pseudonyms = false;
+};
+
 // The page has the whole branch, and opens at the cursor.
-Result<std::string> web_page_of(const Session& session, const std::string& web_app) {
+Result<WebPage> web_page_of(const Session& session, const std::string& web_app) {
   sim::Timeline run = session.timeline();
   if (const auto gone = run.jump(session.branch().length()); !gone) return fail(gone.error());
-  const std::string title = session.current_run().name;
-  if (web_app.empty()) return course::shared_page(title, run);
-  return course::living_page(web_app, title, run, session.position());
+  const auto shared = anonymize::shareable(run, anonymize::SharedData::Simulated);
+  if (!shared) return fail(refusal_to_share(shared.error()));
+  const std::string title = shared->title_from(session.current_run().name);
+  auto page = web_app.empty()
+                  ? course::shared_page(title, shared->timeline)
+                  : course::living_page(web_app, title, shared->timeline, session.position());
+  if (!page) return fail(page.error());
+  const auto clean = shared->check({.html = *page, .title = title, .web_app = web_app});
+  if (!clean) return fail(refusal_to_share(clean.error()));
+  return WebPage{.html = std::move(*page), .has_pseudonyms = shared->pseudonyms.has_value()};
 }
 
 }  // namespace
@@ -279,15 +300,19 @@ void MainWindow::save_web_page() {
   const auto save = [this](const QString& file) {
     if (session_->is_busy()) return;
     const std::string web_app = course::read_web_app();
-    const Result<std::string> page = web_page_of(*session_, web_app);
+    const Result<WebPage> page = web_page_of(*session_, web_app);
     if (!page) return notices_->complain(page.error());
-    if (!write_out(file, *page)) return;
+    if (!write_out(file, page->html)) return;
     const QString kind =
         web_app.empty() ? phrase(" It shows the run as text, because the web app is not built.")
                         : QString();
+    const QString data = page->has_pseudonyms
+                             ? phrase(
+                                   "It has pseudonyms for the real keys, values and names. `orrery "
+                                   "share --real-data` keeps them.")
+                             : QString();
     notices_->show_notice({.message = phrase("%1 opens in any browser.%2 %3")
-                                          .arg(QFileInfo(file).fileName(), kind,
-                                               q(course::data_within(session_->timeline())))
+                                          .arg(QFileInfo(file).fileName(), kind, data)
                                           .trimmed()});
   };
   ask_where_to_save(this, {phrase("Share as a web page"), u"run.html"_s, phrase("Pages (*.html)")},
@@ -296,9 +321,12 @@ void MainWindow::save_web_page() {
 
 void MainWindow::export_to(const QString& file, const exporter::Format& format) {
   if (session_->is_busy()) return;
+  if (const auto possible = exporter::check_exportable(format, session_->timeline()); !possible)
+    return notices_->complain(possible.error());
   std::optional<std::string> bytes;
   session_->work(phrase("Exporting the run."), [&](const ProgressCallback& progress_callback) {
-    bytes = format.write(session_->timeline(), progress_callback);
+    const sim::Timeline& run = session_->timeline();
+    bytes = format.write(script::with_hidden_passwords(run).value_or(run), progress_callback);
   });
   if (bytes) write_out(file, *bytes);
 }

@@ -59,7 +59,8 @@ bool MainWindow::do_elsewhere(const QString& description,
 }
 
 bool MainWindow::write_out(const QString& file, const std::string& bytes) {
-  const platform::FileWriteOptions how{.is_private = course::holds_disks(session_->timeline())};
+  const platform::FileWriteOptions how{.is_private =
+                                           course::has_outside_data(session_->timeline())};
   return do_elsewhere(phrase("The file is written."),
                       [&] { return platform::write_file(file.toStdString(), bytes, how); });
 }

@@ -226,7 +226,9 @@ Result<void> Controller::save() {
 
 Result<void> Controller::save_as(const std::string& file) {
   if (is_busy()) return LongWork::refusal();
-  if (execute("save " + script::word_text(file))) return {};
+  // The user has chosen the file in a dialog that asks before it replaces one, or has opened the run from it.
+  const std::string_view force = file.ends_with(".orrery") ? "" : " --force";
+  if (execute(text("save {}{}", script::word_text(file), force))) return {};
   return fail(Errc::InvalidArgument, error_message_);
 }
 

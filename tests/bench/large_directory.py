@@ -91,7 +91,7 @@ def measure(orrery: str, folder: Path) -> str:
         script.write(f"open {folder}\n")
         script.flush()
         before = os.times()
-        with subprocess.Popen([orrery, "play", script.name], stdout=subprocess.DEVNULL) as process:
+        with subprocess.Popen([orrery, "play", "--trust", script.name], stdout=subprocess.DEVNULL) as process:
             most = 0
             while process.poll() is None:
                 most = max(most, memory_of(process.pid))

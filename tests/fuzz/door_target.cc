@@ -23,6 +23,7 @@ LiveWorld newborn(bool with_users) {
   sim::WorldConfig config;
   config.members = 1;
   config.settings = net::live_settings();
+  config.settings.users.bcrypt_cost = 4;  // for speed
   config.settings.users.bcrypt_cost = 4;
   LiveWorld out(config, false);
   check(out.settle().has_value(), "one member elects itself");

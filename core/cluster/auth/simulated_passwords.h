@@ -3,7 +3,7 @@
 //
 // The console replaces each password with its hash before the request enters the simulation, so the member has to
 // accept the stored hash in the password's place. A real server must never do that, or anybody who has read a backup
-// could log in. debugger/script/console/password_hashing.h keeps an external client from taking this shortcut.
+// could log in. debugger/script/console/password_hashing.h keeps clients from taking this shortcut.
 #pragma once
 
 #include <string_view>

@@ -5,7 +5,7 @@
 // the only place that enforces them. It has none until its caller grants some.
 //
 // Grading, exporting, sharing and opening a file grant none.
-// Commands that the user types, and scripts that the user asks to play, get of_user().
+// Commands that the user types get of_user(), and scripts that the user asks to play get its for_played_script().
 #pragma once
 
 #include <algorithm>
@@ -26,6 +26,7 @@ struct Capabilities {
   // Which external nodes (cluster --program) may be started. Each level includes the ones before it.
   enum class Programs : std::uint8_t {
     None,
+    Asked,     // one that the user approves at the prompt
     Approved,  // one that the user has started in this directory before, or approves at the prompt
     Named,     // one that the command itself names
     Any,       // one that a loaded file names, without user_prompt
@@ -38,7 +39,13 @@ struct Capabilities {
   bool writes_files = false;
   // Whether `listen` may open a port for external clients.
   bool listens = false;
+  // With this, it reads and writes only below the script's folder and the working directory, and replaces no file.
+  bool stays_near = false;
+  // --force: a file may be replaced although its ending does not fit, or although only a script has named it.
+  bool replaces_files = false;
   ProgramPrompt prompt = {};
+  // Asks the user a question about a file, and returns whether the answer is yes. Empty if there is no user to ask.
+  std::function<bool(const std::string& question)> confirms = {};
   // Compiles the student's function that a saved run holds (function_grader/bridge/runner.h); null if there is no
   // compiler. The function then needs the same approval as a program.
   Result<sim::SharedFunction> (*build_function)(const std::string& path,
@@ -58,6 +65,20 @@ struct Capabilities {
     Capabilities out = of_user();
     out.programs = Programs::Any;
     return out;
+  }
+
+  // What a script gets that is played or included by a command with these capabilities.
+  Capabilities for_played_script() const {
+    if (programs == Programs::Any) return *this;
+    Capabilities out = *this;
+    out.programs = std::min(programs, Programs::Asked);
+    out.listens = false;
+    out.stays_near = true;
+    return out;
+  }
+
+  bool user_confirms(const std::string& question) const {
+    return confirms && confirms(question);
   }
 
   // What a script gets that is opened by a command with these capabilities.

@@ -9,6 +9,7 @@
 #include "platform/archive/read_data_dir.h"
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "script/console/debugger/counterexample_run.h"
 #include "script/console/expected_output_comparison.h"
@@ -18,8 +19,10 @@
 #include "script/console/shell/shell_operators.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
 #include "script/console/syntax/script.h"
 #include "script/etcdctl/etcdctl.h"
+#include "script/language/expression/evaluate.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
@@ -30,6 +33,7 @@
 #include "search/fuzz/rule_search.h"
 #include "search/outcomes/outcomes_command.h"
 #include "session/add_ons.h"
+#include "session/file_replacement.h"
 #include "session/run_to_script.h"
 #include "session/source_text.h"
 #include "sim/student_function.h"
@@ -55,24 +59,27 @@ Result<void> adopt_saved(const std::string& file, const script::SavedRun& run,
   return {};
 }
 
-bool any_branch_holds_disks(const sim::Timeline& timeline) {
-  for (const sim::Branch& branch : timeline.branches()) {
-    for (std::size_t at = 0; at < branch.actions.size(); ++at) {
-      if (holds_alternative<sim::Install>(branch.actions[at])) return true;
-    }
-  }
-  return false;
-}
-
 // A saved run is recognized by its first word. Anything else is a script.
 bool is_run(std::string_view bytes, std::string_view file) {
   return script::utf8_text(bytes.substr(0, 64)).starts_with("orrery ") || !file.ends_with(".crank");
 }
 
-// `load` plays a script, but the script may be a received run that was saved as one, so its program needs approval.
-Capabilities for_loaded(Capabilities capabilities) {
-  capabilities.programs = capabilities.for_opened_file().programs;
-  return capabilities;
+// `load` also continues the user's own runs that were saved as scripts, so a program that they know needs no question.
+Capabilities for_loaded(const Capabilities& capabilities) {
+  Capabilities out = capabilities.for_played_script();
+  out.programs = capabilities.for_opened_file().programs;
+  return out;
+}
+
+// The condition of an `expect`, `goal` or `until`, also within `quietly`. Empty for other commands.
+script::Expression checked_by(const script::CommandBody& body) {
+  if (const script::Arguments* quietly = script::arguments_of(body, "quietly")) {
+    const auto inner = script::parse_command_text("", quietly->text("TEXT"));
+    return inner ? checked_by(inner->body) : script::Expression();
+  }
+  if (!is_command(body, {"expect", "goal", "until"})) return {};
+  const script::Arguments& arguments = get<script::PlainCommand>(body).arguments;
+  return arguments.expression(arguments.has("ASSERTION") ? "ASSERTION" : "CONDITION");
 }
 
 // The client reports success when the response arrives, which is before the file is written.
@@ -215,6 +222,18 @@ bool holds_disks(const sim::Timeline& timeline) {
   return !installs_of(timeline).empty();
 }
 
+bool has_outside_data(const sim::Timeline& timeline) {
+  for (const sim::Branch& branch : timeline.branches()) {
+    for (std::size_t at = 0; at < branch.actions.size(); ++at) {
+      const sim::Action& action = branch.actions[at];
+      if (holds_alternative<sim::Install>(action) || holds_alternative<sim::Arrive>(action) ||
+          sim::submitted<client::ExternalClientCommand>(action) != nullptr)
+        return true;
+    }
+  }
+  return false;
+}
+
 FileSession::FileSession() : scenario_(std::make_shared<scenario::EditableScenario>()) {
   interpreter_.set_programs(program_gate_->programs());
 }
@@ -287,9 +306,30 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
             ? done.error()
             : script::fail_at(command.place, done.error().detail, done.error().code).value();
   }
+  if (!outcome.error) note_expected(command.body);
   // Discard the output of an included script.
   if (outcome.quiet) outcome.pieces = own;
   return outcome;
+}
+
+void FileSession::note_expected(const script::CommandBody& body) {
+  if (expected_.run != interpreter_.adoptions()) expected_ = {.run = interpreter_.adoptions()};
+  const script::Expression condition = checked_by(body);
+  if (expected_.has_counted || !script::has_term(condition, "violations")) return;
+  // A check such as `violations("A") == 0` expects nothing, whatever else is violated.
+  const script::WorldTerms without(interpreter_.world(), {}, nullptr,
+                                   interpreter_.monitor().run_so_far(interpreter_.timeline()));
+  expected_.has_counted =
+      !script::holds(condition, without).value_or(false) &&
+      !interpreter_.monitor().violated(interpreter_.timeline(), condition).empty();
+}
+
+bool FileSession::expects_violation(std::string_view invariant) const {
+  if (expected_.run != interpreter_.adoptions()) return false;
+  for (const std::string& line : expected_.output) {
+    if (line.find(invariant) != std::string::npos) return true;
+  }
+  return expected_.has_counted;
 }
 
 script::Outcome FileSession::execute(const script::Command& command, std::string line,
@@ -313,7 +353,7 @@ script::Outcome FileSession::execute(const script::Command& command, std::string
 
 Result<script::FunctionReplay> FileSession::replay_edited_function() {
   const sim::SharedFunction old = interpreter_.world().config().function;
-  if (!capabilities_.reads_files) {
+  if (!capabilities_.reads_files || capabilities_.stays_near) {
     return fail(Errc::InvalidState,
                 "a script opened from a file is untrusted, so it may not compile your files. Type "
                 "`rerun` yourself, or use --trust");
@@ -347,6 +387,7 @@ Result<script::EditedReplay> FileSession::replay_edited(script::RequirementCheck
 
 Result<void> FileSession::compare(std::string_view file, const script::ScriptBlock& block,
                                   const script::Outcome& printed) {
+  for (const std::string& line : block.expected) expected_.output.push_back(line);
   auto exact = script::compare_output(file, block, script::output_of(printed));
   if (exact || is_strict_) return exact;
   auto data = script::compare_except_prose(file, block, printed.pieces);
@@ -356,15 +397,38 @@ Result<void> FileSession::compare(std::string_view file, const script::ScriptBlo
 }
 
 template <class Writer>
-Result<void> FileSession::write(const std::string& name, const script::TextPlace& from,
+Result<void> FileSession::check_replaceable(const Output& output, const std::string& path,
+                                            Writer writer) {
+  if (!platform::holds_data(path)) return {};
+  Capabilities allowed = capabilities_;
+  allowed.replaces_files = allowed.replaces_files || files_.has_written(output.name) ||
+                           (output.is_forced && !allowed.stays_near);
+  // A later state of the same run may also replace a recording.
+  const bool is_same_run = output.is_run && files_.holds_run(path, interpreter_.timelines());
+  if (is_same_run && (!allowed.stays_near || allowed.replaces_files)) return {};
+  if (!allowed.stays_near) return check_replacement(path, output.endings, allowed);
+  // A script that is played again writes the same bytes, which destroys nothing.
+  const auto trial = files_.to_write(output.name, "", {});
+  if (trial && writer(*trial) &&
+      platform::read_file(*trial).value_or("") == platform::read_file(path).value_or("?"))
+    return {};
+  return check_replacement(path, kUnnamedFile, allowed);
+}
+
+template <class Writer>
+Result<void> FileSession::write(const Output& output, const script::TextPlace& from,
                                 script::Outcome& outcome, Writer writer) {
+  const std::string& name = output.name;
   // The files of a lab's setup and of a built-in lab's solutions must not replace or clutter the student's.
   const bool is_setup = !interpreter_.in_lab() && outcome.quiet;
   const bool belongs_to_lab = interpreter_.is_lab_run() && !name.starts_with('/') &&
                               (is_setup || is_in_built_in_lab(from.file));
-  const auto path = files_.to_write(name, belongs_to_lab ? Capabilities() : capabilities_);
+  const auto path =
+      files_.to_write(name, from.file, belongs_to_lab ? Capabilities() : capabilities_);
   if (!path) return fail(path.error());
+  if (const auto allowed = check_replaceable(output, *path, writer); !allowed) return allowed;
   if (const Result<void> done = writer(*path); !done) return done;
+  if (output.is_run) files_.note_run_in(*path, interpreter_.timelines());
   files_.note_written(name, *path);
   if (capabilities_.writes_files) return {};
   outcome.add(script::Piece::Kind::Note, text("{} was written to a temporary directory, because an "
@@ -387,18 +451,19 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
   return visit(
       Overloaded{
           [&](const script::Save& one) {
-            return write(one.file, from, outcome, [&](Path path) {
-              if (path.ends_with(".crank"))
-                return write_scenario(*this, path, progress_callback_, outcome);
-              return one.only_branch ? save_branch(path) : save(path);
-            });
+            return write({one.file, kRunEndings, true, one.is_forced}, from, outcome,
+                         [&](Path path) {
+                           if (path.ends_with(".crank"))
+                             return write_scenario(*this, path, progress_callback_, outcome);
+                           return one.only_branch ? save_branch(path) : save(path);
+                         });
           },
           [&](const script::Eject& one) {
-            return write(one.folder, from, outcome,
+            return write({one.folder}, from, outcome,
                          [&](Path path) { return eject(one.member, path); });
           },
           [&](const script::WriteFile& one) {
-            auto written = write(one.file, from, outcome, [&](Path path) {
+            auto written = write({one.file, kSnapshotEndings}, from, outcome, [&](Path path) {
               return platform::write_file(path, one.bytes.view(), {.is_private = true});
             });
             if (!written) withdraw_saved_message(one.file, outcome);
@@ -416,7 +481,9 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
           [&](const script::Include& one) {
             return read(one.file, [&](Path path) {
               const auto script = script_in(path, variation_);
-              return script ? include(*script, Failures::Stop, outcome) : fail(script.error());
+              return script ? include_with(capabilities_.for_played_script(), *script,
+                                           Failures::Stop, outcome)
+                            : fail(script.error());
             });
           },
           [&](const script::Open& one) { return open(one.paths, from, outcome); },
@@ -465,7 +532,7 @@ Result<void> FileSession::save(const std::string& file, bool is_private) const {
   if (file.ends_with(".crank")) return save_branch(file);
   const auto saved = saved_text();
   if (!saved) return fail(saved.error().code, text("{}: {}", file, saved.error().detail));
-  const bool has_data = is_private || any_branch_holds_disks(interpreter_.timeline());
+  const bool has_data = is_private || has_outside_data(interpreter_.timeline());
   return platform::write_file(file, *saved, {.is_private = has_data});
 }
 
@@ -479,7 +546,7 @@ Result<void> FileSession::save_branch(const std::string& file) const {
   const script::SavedRun run = script::record(interpreter_.timeline(), progress_callback_);
   if (!progress_callback_.lasts(0, 0))
     return fail(Errc::Budget, text("{}: saving was canceled", file));
-  const bool has_data = holds_disks(interpreter_.timeline());
+  const bool has_data = has_outside_data(interpreter_.timeline());
   return platform::write_file(file, script::to_text(run), {.is_private = has_data});
 }
 
@@ -529,19 +596,17 @@ Result<void> FileSession::open(const std::vector<std::string>& names, const scri
   return type->open(paths, interpreter_, progress_callback_, outcome, opened_details_);
 }
 
-Result<void> FileSession::load(const std::string& file, Capabilities of_script, Restores restores,
-                               script::Outcome& outcome) {
+Result<void> FileSession::load(const std::string& file, const Capabilities& of_script,
+                               Restores restores, script::Outcome& outcome) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   if (!is_run(*bytes, file)) {
     const auto script = script_in(file, variation_);
     if (!script) return fail(script.error());
     interpreter_.adopt(sim::Timeline());
-    std::swap(capabilities_, of_script);
-    auto played = include(
-        *script, restores == Restores::Everything ? Failures::AreResults : Failures::Stop, outcome);
-    capabilities_ = of_script;
-    return played;
+    return include_with(of_script, *script,
+                        restores == Restores::Everything ? Failures::AreResults : Failures::Stop,
+                        outcome);
   }
   const auto run = script::read_run(file, *bytes);
   if (!run) return fail(run.error());
@@ -558,6 +623,7 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script, 
                        "steps tell\n",
                        file));
     }
+    files_.note_run_in(file, interpreter_.timelines());
     viewed_timeline_ = interpreter_.timelines();
     viewed_branch_ = interpreter_.timeline().branch();
     viewed_position_ = interpreter_.timeline().position();
@@ -575,6 +641,14 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script, 
            "restores the other branches, marks, breakpoints, pins and the position\n",
            script::word_text(file)));
   return {};
+}
+
+Result<void> FileSession::include_with(Capabilities of_script, const script::Script& script,
+                                       Failures failures, script::Outcome& outcome) {
+  std::swap(capabilities_, of_script);
+  auto played = include(script, failures, outcome);
+  capabilities_ = of_script;
+  return played;
 }
 
 // Runs the script's commands and expectations. Questions and quitting are interactive, so they do not apply here.

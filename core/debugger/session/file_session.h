@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/containers/sequence.h"
 #include "base/progress_callback.h"
 #include "script/console/interpreter.h"
 #include "script/console/runs/edited_replay.h"
@@ -56,7 +57,7 @@ class FileSession {
   Result<script::FunctionReplay> replay_edited_function();
 
   // Saves the whole run, or its current branch as a script. `is_private` makes the file readable only by its owner,
-  // which is always done if a data directory was opened.
+  // which is always done if the run has a real cluster's data.
   Result<void> save(const std::string& file, bool is_private = false) const;
   // Writes the current branch as a script, which has the lines of its scenario.
   Result<void> write_script(const std::string& file) const;
@@ -105,25 +106,40 @@ class FileSession {
   // The first differing line of each block that passed in spite of its prose.
   const std::vector<script::TextPlace>& prose_differences() const { return prose_differences_; }
 
+  // Whether a script has shown that it knows of a violation in this run: a check that counts violations has held while
+  // there was one, or an expected block has this invariant's name.
+  bool expects_violation(std::string_view invariant) const;
+
  private:
   script::Outcome carry_out(const script::Command& command, std::string line,
                             const std::string& written);
+  void note_expected(const script::CommandBody& body);
   Result<void> do_demand(script::Outcome& outcome, const script::TextPlace& from);
+  struct Output {
+    std::string name;
+    std::string_view endings = {};  // those that fit (file_replacement.h)
+    bool is_run = false;
+    bool is_forced = false;
+  };
   template <class Writer>
-  Result<void> write(const std::string& name, const script::TextPlace& from,
-                     script::Outcome& outcome, Writer writer);
+  Result<void> write(const Output& output, const script::TextPlace& from, script::Outcome& outcome,
+                     Writer writer);
+  template <class Writer>
+  Result<void> check_replaceable(const Output& output, const std::string& path, Writer writer);
   Result<sim::SharedFunction> function_of(const script::SavedRun& run);
   Result<void> save_branch(const std::string& file) const;
   // How much of a saved run is restored.
   enum class Restores : std::uint8_t { Everything, BranchOnly };
   // A script in the file runs with `of_script`.
-  Result<void> load(const std::string& file, Capabilities of_script, Restores restores,
+  Result<void> load(const std::string& file, const Capabilities& of_script, Restores restores,
                     script::Outcome& outcome);
   Result<void> open(const std::vector<std::string>& names, const script::TextPlace& from,
                     script::Outcome& outcome);
   // A script that is played stops at its first error. One that the user opens has failures as the results of its lines.
   enum class Failures : std::uint8_t { Stop, AreResults };
   Result<void> include(const script::Script& script, Failures failures, script::Outcome& outcome);
+  Result<void> include_with(Capabilities of_script, const script::Script& script, Failures failures,
+                            script::Outcome& outcome);
   Result<void> eject(const std::string& member, const std::string& folder) const;
   Result<void> load_member(const script::LoadMember& load, const std::string& folder,
                            script::Outcome& outcome);
@@ -147,6 +163,13 @@ class FileSession {
   std::uint64_t viewed_timeline_ = 0;
   sim::BranchId viewed_branch_ = 0;
   std::size_t viewed_position_ = 0;
+  // What expects_violation() knows of the run with the number `run`.
+  struct Expected {
+    std::uint64_t run = 0;
+    bool has_counted = false;
+    Sequence<std::string> output = {};
+  };
+  Expected expected_;
   int depth_ = 0;  // the nesting depth of included scripts
   bool is_strict_ = false;
   std::vector<script::TextPlace> prose_differences_;
@@ -161,6 +184,8 @@ bool is_command(const script::CommandBody& body, std::initializer_list<std::stri
 
 // Whether a data directory or snapshot was loaded into the run, in which case saving it may expose real data.
 bool holds_disks(const sim::Timeline& timeline);
+// Whether any branch has such a disk, or a step of a real client or member. Only its owner may read a file of it.
+bool has_outside_data(const sim::Timeline& timeline);
 
 // Reads a saved run and replays all of its branches. The cursor ends at the last step of the saved current branch.
 // Errors name the file and the line.

@@ -79,7 +79,7 @@ sim::ExternalNodeInterface ProgramGate::programs() {
 
 // A panel asks for traces while it is drawn, which is no time to ask the user a question.
 Result<void> ProgramGate::admit_silently(const std::string& program) {
-  const bool may_start = capabilities_.programs != Capabilities::Programs::None;
+  const bool may_start = capabilities_.programs >= Capabilities::Programs::Approved;
   if (may_start && !admitted_.contains(program) && is_own_program(program)) approve(program);
   const bool was_declined = std::exchange(was_declined_, true);
   const bool was_in_command = std::exchange(is_in_command_, false);
@@ -116,7 +116,8 @@ Result<void> ProgramGate::admit(const std::string& program) {
   bool is_admitted = is_named || level == Programs::Any;
   if (!is_admitted && level != Programs::None && !was_declined_) {
     const ProgramPrompt& prompt = capabilities_.prompt;
-    is_admitted = is_own_program(program) || (prompt && prompt(program));
+    is_admitted =
+        (level >= Programs::Approved && is_own_program(program)) || (prompt && prompt(program));
     was_declined_ = !is_admitted;
   }
   if (is_admitted) {

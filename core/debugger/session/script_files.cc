@@ -1,6 +1,8 @@
 #include "session/script_files.h"
 
+#include "base/json_string.h"
 #include "base/text.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
@@ -30,6 +32,29 @@ bool belongs_to_script(const std::string& named_path, const std::string& named_s
          (is_lab_directory(above) && path.starts_with(above));
 }
 
+// Hidden files are left out, because with the home directory as the working directory they are its keys and settings.
+bool is_plainly_below(const std::string& path, const std::string& folder) {
+  const std::string base = folder == "/" ? "" : folder;
+  return !folder.empty() && (path + "/").starts_with(base + "/") &&
+         path.find("/.", base.size()) == std::string::npos;
+}
+
+// Compares real paths, so that neither ".." nor a symbolic link leads out. `verb` is "read" or "write".
+Result<std::string> if_near(const std::string& named_path, const std::string& script,
+                            std::string_view verb, const Capabilities& capabilities) {
+  if (!capabilities.stays_near) return named_path;
+  const std::string path = platform::resolved_path(named_path);
+  if (is_plainly_below(path, platform::real_path(".")) ||
+      is_plainly_below(path, platform::real_path(platform::folder_of(script) + ".")) ||
+      capabilities.user_confirms(
+          text("The script wants to {} {}. Allow it?", verb, json_string(path))))
+    return named_path;
+  return fail(Errc::InvalidArgument,
+              text("{}: a script may {} only files below its own folder or the working directory, "
+                   "and no hidden ones. If you trust the script, use --trust",
+                   named_path, verb));
+}
+
 }  // namespace
 
 Result<std::string> ScriptFiles::to_read(const std::string& name, const std::string& script,
@@ -41,16 +66,17 @@ Result<std::string> ScriptFiles::to_read(const std::string& name, const std::str
   }
   const std::string beside = platform::folder_of(script) + name;
   const std::string path = !name.starts_with('/') && platform::file_exists(beside) ? beside : name;
-  if (capabilities.reads_files || belongs_to_script(path, script)) return path;
+  if (belongs_to_script(path, script)) return path;
+  if (capabilities.reads_files) return if_near(path, script, "read", capabilities);
   return fail(Errc::NotFound, text("{}: either the file does not exist, or the script is untrusted "
                                    "and is not allowed to read it. If you trust "
-                                   "the script, run it with `orrery play` or use --trust",
+                                   "the script, use --trust",
                                    name));
 }
 
-Result<std::string> ScriptFiles::to_write(const std::string& name,
+Result<std::string> ScriptFiles::to_write(const std::string& name, const std::string& script,
                                           const Capabilities& capabilities) {
-  if (capabilities.writes_files) return name;
+  if (capabilities.writes_files) return if_near(name, script, "write", capabilities);
   if (!scratch_) {
     scratch_ = std::make_shared<platform::TempDirectory>();
     scratch_entries_ = std::make_shared<std::size_t>(0);
@@ -63,6 +89,15 @@ Result<std::string> ScriptFiles::to_write(const std::string& name,
   // Only the extension is kept, because it selects the format.
   return text("{}/{}{}", scratch_->folder(), ++*scratch_entries_,
               name.ends_with(".crank") ? ".crank" : "");
+}
+
+void ScriptFiles::note_run_in(const std::string& path, std::uint64_t run) {
+  runs_[platform::resolved_path(path)] = run;
+}
+
+bool ScriptFiles::holds_run(const std::string& path, std::uint64_t run) const {
+  const auto found = runs_.find(platform::resolved_path(path));
+  return found != runs_.end() && found->second == run;
 }
 
 std::vector<std::string> ScriptFiles::diverted() const {

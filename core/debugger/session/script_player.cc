@@ -7,7 +7,9 @@
 
 #include "base/assert.h"
 #include "explain/narration/recent_sentences.h"
+#include "script/console/syntax/parser.h"
 #include "sim/fault_repairs.h"
+#include "sim/invariants/run_invariants.h"
 
 namespace orrery::course {
 
@@ -15,6 +17,10 @@ namespace {
 
 // Another run than the one before?
 bool begins_again(const script::CommandBody& body) {
+  if (const script::Arguments* quietly = script::arguments_of(body, "quietly")) {
+    const auto inner = script::parse_command_text("", quietly->text("TEXT"));
+    return inner && begins_again(inner->body);
+  }
   const script::Arguments* load = script::arguments_of(body, "load");
   return holds_alternative<script::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
 }
@@ -105,12 +111,18 @@ void ScriptPlayer::find_broken(std::vector<ViolatedInvariant>& found, std::uint3
     const bool is_known = std::ranges::any_of(found, [&](const ViolatedInvariant& one) {
       return one.ended_by == ended_by && one.what.invariant == what.invariant;
     });
-    if (!is_known) found.push_back({.what = what, .step = step, .ended_by = ended_by});
+    if (!is_known)
+      found.push_back({.what = what,
+                       .step = step,
+                       .ended_by = ended_by,
+                       .is_expected = session_.expects_violation(what.invariant)});
   };
   const script::Report report = session_.interpreter().report(true);
   for (const script::Finding& one : report.steps) add(one.what, one.position);
-  // A partitioned or held member has not failed. The whole-run properties apply only once it is back.
   const sim::World& world = session_.interpreter().world();
+  for (const Violation& one : invariants::panic_violations(world))
+    add(one, session_.interpreter().timeline().position());
+  // A partitioned or held member has not failed. The whole-run properties apply only once it is back.
   if (!world.network().cuts().empty() || !world.held().empty()) return;
   if (!sim::lasting_faults(world).empty()) return;
   for (const Violation& one : report.at_rest) {

@@ -27,6 +27,7 @@ struct ViolatedInvariant {
   Violation what;
   std::size_t step = 0;        // the first step that violated it
   std::uint32_t ended_by = 0;  // the line that replaced this world; 0 = the last world
+  bool is_expected = false;    // by the script (FileSession::expects_violation)
 };
 
 class ScriptPlayer {

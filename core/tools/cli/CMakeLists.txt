@@ -3,7 +3,7 @@ orrery_library(cli
   SOURCES
     console.cc cluster_monitor.cc cluster_monitor_poll.cc play.cc repl.cc replay.cc serve.cc storage_commands.cc crash_sweep_command.cc script_terminal_io.cc
     cluster_monitor_premises.cc unoptimized_notice.cc json/json_output.cc replay_checks.cc
-    trust.cc bugs/bugs.cc bugs/rules.cc bugs/symptoms.cc course/faq_command.cc course/classroom.cc course/grade.cc course/grade_class.cc
+    left_runs.cc trust.cc bugs/bugs.cc bugs/rules.cc bugs/symptoms.cc course/faq_command.cc course/classroom.cc course/grade.cc course/grade_class.cc
     course/grade_code.cc course/lab.cc course/lab_tools.cc course/parallel_grading.cc course/raft_submission.cc course/submission_grader.cc
     course/class_outputs.cc course/grade_course.cc course/lab_list.cc course/own_record.cc course/terminal_lesson.cc course/lab_evidence.cc course/programming_task.cc
     files/check_history.cc files/export.cc files/join_recordings.cc files/open_data_dirs.cc files/share_as_html.cc fuzz/external_client_run.cc

@@ -1,14 +1,17 @@
 // Implements `orrery console`, the interactive prompt for the command language.
 #include <array>
+#include <optional>
 #include <utility>
 
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/left_runs.h"
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
 #include "cli/trust.h"
 #include "course/lab_catalog.h"
+#include "platform/interrupt.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
@@ -71,7 +74,20 @@ int console(const ConsoleOptions& options) {
   session.grant(script::names_saved_run(options.what) ? of_user : of_user.for_opened_file());
   if (!conversation.take(*script)) return conversation.status();
   session.grant(of_user);
-  return conversation.converse(greeting_of(session.interpreter().world()));
+  LeftRuns left(session, conversation.reader().is_interactive());
+  conversation.set_gate([&](const script::Command& command) {
+    left.before(command);
+    return Result<void>();
+  });
+  conversation.set_guide({}, [&](const script::Command& command) {
+    left.after(command, conversation.status() != kHolds);
+  });
+  // A terminal that is closed must not take the run with it.
+  std::optional<platform::DeferredHangup> hangup;
+  if (conversation.reader().is_interactive()) hangup.emplace();
+  const int status = conversation.converse(greeting_of(session.interpreter().world()));
+  left.keep();
+  return status;
 }
 
 }  // namespace orrery::cli

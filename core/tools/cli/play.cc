@@ -1,4 +1,6 @@
 // Implements `orrery play`, which runs a script or a lab and prints narration, plain output or JSON lines.
+#include <algorithm>
+
 #include "base/strings/plural.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
@@ -56,7 +58,6 @@ std::string why_topic_of(const course::ViolatedInvariant& one) {
   return name.find(' ') == std::string::npos ? "violation " + name : std::to_string(one.step);
 }
 
-// An invariant can be violated even though all of the script's expectations hold, so report it.
 void print_violations(const std::vector<course::ViolatedInvariant>& broken,
                       const std::string& file) {
   for (const course::ViolatedInvariant& one : broken) {
@@ -84,15 +85,21 @@ int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOpti
              "treats the difference as a failure.\n",
              script::to_text(place)));
   }
-  const int status = error ? stopped(*error) : kHolds;
+  int status = error ? stopped(*error) : kHolds;
   if (!options.save.empty()) {
     const auto saved = play.session().save(options.save);
     if (!saved) return stopped(saved.error());
   }
   // A script that the user quit early has not been shown to pass.
-  if (options.quiet || !play.done()) return status;
-  const std::vector<course::ViolatedInvariant> broken = play.violated_invariants();
-  if (options.json) {
+  if (!play.done()) return status;
+  std::vector<course::ViolatedInvariant> broken = play.violated_invariants();
+  const bool is_surprised =
+      status == kHolds && !std::ranges::all_of(broken, &course::ViolatedInvariant::is_expected);
+  if (is_surprised) status = kDoesNotHold;
+  if (options.quiet) {
+    std::erase_if(broken, [&](const auto& one) { return one.is_expected || !is_surprised; });
+  }
+  if (options.json && !options.quiet) {
     OrderedJson summary = {{"holds", status == kHolds},
                            {"claims_held", play.held()},
                            {"steps", world.steps()},
@@ -102,12 +109,16 @@ int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOpti
     print_json(summary);
     return status;
   }
-  if (status == kHolds) {
+  if (status == kHolds && !options.quiet) {
     err(text("Passed: {}, {} steps, {} ms of virtual time.\n",
              count_text(play.held(), "expectation"), world.steps(),
              world.now().value() / 1'000'000));
   }
   print_violations(broken, play.script().file);
+  if (is_surprised) {
+    err("Failed: the script does not expect this. If it should, add `expect violations > 0` "
+        "after the violation.\n");
+  }
   return status;
 }
 
@@ -133,14 +144,14 @@ int play(const PlayOptions& options) {
   const auto file = course::find_script(options.what);
   if (!file) return stopped(file.error());
   const auto writable = options.rewrite ? platform::check_destination(*file)
-                                        : platform::check_destination(options.save, {*file});
+                                        : check_output(options.save, course::kRunEndings, {*file});
   if (!writable) return stopped(writable.error());
-  if (options.rewrite) return rewrite(*file, user_capabilities(options.trust));
+  if (options.rewrite) return rewrite(*file, script_capabilities(options.trust));
   auto play = ScriptPlayer::open(*file);
   if (!play) return stopped(play.error());
-  play->session().grant(user_capabilities(options.trust));
+  play->session().grant(script_capabilities(options.trust));
   play->session().set_strict(options.strict);
-  if (!options.quiet) play->look_at_invariants();
+  play->look_at_invariants();
   const OutputFormat style = terminal_style();
   std::optional<Error> error;
   narration::ShownGlosses reasons;

@@ -83,14 +83,15 @@ Result<net::LiveServerOptions> api_options(const ServeOptions& options) {
   return out;
 }
 
-// While it runs, the server appends to `file`, or to a file beside it if an earlier recording has that name. The
-// verified run replaces both.
-int save(net::LiveServer& api_server, const std::string& file) {
+// While it runs, the server appends to `named`, or to a file beside it if that name is taken. The verified run replaces
+// what it has appended, or goes to `named` if that is still empty.
+int save(net::LiveServer& api_server, const std::string& named) {
   const auto run = api_server.live().saved();
   if (!run) return stopped(run.error());
+  const std::string appended = api_server.record();
+  const std::string& file = !appended.empty() && platform::holds_data(named) ? appended : named;
   const auto written = platform::write_file(file, script::to_text(*run), {.is_private = true});
   if (!written) return stopped(written.error());
-  const std::string appended = api_server.record();
   if (!appended.empty() && appended != file) (void)std::remove(appended.c_str());
   err(text("orrery: saved the run ({} actions) to {}\n", script::action_count(*run), file));
   return kHolds;
@@ -113,6 +114,7 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& serv
   sim::WorldConfig config = server_options.config;
   config.settings = server::Settings();
   config.settings.users.jwt_tokens = server_options.config.settings.users.jwt_tokens;
+  config.settings.users.bcrypt_cost = server_options.config.settings.users.bcrypt_cost;
   std::vector<net::MemberAddresses> addresses;
   addresses.reserve(server_options.places.size());
   for (const net::LiveServerOptions::Place& place : server_options.places)
@@ -137,7 +139,12 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& serv
       "The simulation is paused: client requests wait until you advance it with `step` (one "
       "step)\nor `settle` (until the cluster is idle). `help` lists the commands, `quit` exits.\n");
   if (options.record.empty()) return status;
-  const auto saved = session.save(options.record, true);
+  std::string file = options.record;
+  for (int number = 2; platform::holds_data(file); ++number)
+    file = platform::numbered_path(options.record, number);
+  const auto saved = session.save(file, true);
+  if (saved && file != options.record)
+    err(text("orrery: saved the run to {}, because {} exists\n", file, options.record));
   return saved ? status : stopped(saved.error());
 }
 
@@ -169,7 +176,7 @@ Result<int> serve_for_user(net::LiveServer& api_server, const ServeOptions& opti
     err(text("orrery: http://{}/metrics\n", metrics));
   }
   if (const std::string file = api_server.record(); !file.empty() && file != options.record) {
-    err(text("orrery: recording to {}, which replaces {} on exit\n", file, options.record));
+    err(text("orrery: recording to {}, because {} exists\n", file, options.record));
   }
   return serve_and_listen(api_server, options);
 }

@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "cli/print.h"
+#include "cli/trust.h"
 #include "datadir/dump.h"
 #include "datadir/restore.h"
 #include "datadir/snapshot_file.h"
@@ -95,7 +96,7 @@ int check_db(const CheckDbOptions& options) {
 }
 
 int snapshot_save(const SnapshotOptions& options) {
-  const auto writable = platform::check_destination(options.to, {db_path(options.file)});
+  const auto writable = check_output(options.to, course::kSnapshotEndings, {db_path(options.file)});
   if (!writable) return stopped(writable.error());
   const auto blocks = read_db(options.file);
   if (!blocks) return status_of(options.file, blocks.error());

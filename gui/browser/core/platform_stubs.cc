@@ -62,6 +62,15 @@ Result<void> with_lock_on(const std::string& /*path*/,
   return update();
 }
 
+// The page's files are copies in its memory, so a write destroys nothing.
+bool holds_data(const std::string& /*path*/) {
+  return false;
+}
+
+std::string resolved_path(const std::string& path) {
+  return path;
+}
+
 bool file_exists(const std::string& path) {
   return browser::page_files().contains(path);
 }

@@ -266,6 +266,10 @@ std::string command_text(std::string_view line) {
     if (is_password_hash(std::string_view(out).substr(at, kHashSize)))
       out.replace(at, kHashSize, "\u2022\u2022\u2022");
   }
+  // The label before a hash (script/console/password_hashing.h) is no more use to a reader than the hash.
+  constexpr std::string_view kLabeled = "bcrypt:\u2022";
+  for (std::size_t at = 0; (at = out.find(kLabeled, at)) != std::string::npos;)
+    out.replace(at, kLabeled.size(), "\u2022");
   return out;
 }
 

@@ -223,7 +223,7 @@ TEST(LabProgram, AViolatedInvariantIsReportedAtTheEndOfAScript) {
                                    "cluster 3 --bug auth_ops_skip_ci_save --seed 2\nsettle\n"
                                    "put a 1\nsettle\nrole add r\nsettle\nrun 200ms\n"));
   const ProcessResult result = orrery("play " + file);
-  EXPECT_EQ(result.status, 0);
+  EXPECT_EQ(result.status, 1);
   const std::size_t at = result.err.find("An invariant was violated: CiCoupled, at step ");
   ASSERT_NE(at, std::string::npos) << result.err;
   EXPECT_NE(result.err.find("To see it: orrery console " + file, at), std::string::npos)

@@ -55,7 +55,7 @@ class OwnRaftRun : public testing::Test {
   void SetUp() override {
     write("node.py", std::string(kPythonVoter));
     write("vote.crank", "cluster 3 --program \"python3 node.py\"\nrun 500ms\n");
-    shell(text("'{}' play vote.crank --save run.orrery", ORRERY_PROGRAM));
+    shell(text("'{}' play --trust vote.crank --save run.orrery", ORRERY_PROGRAM));
     ASSERT_THAT(orrery("replay run.orrery --checks").printed, HasSubstr("Election Safety"));
   }
 
@@ -151,7 +151,7 @@ TEST_F(OwnRaftRun, LinesThatOnlyMovedAreNoDifference) {
   edit("    role = \"leader\"\n    return []",
        "    place = f'node.py:{sys._getframe().f_lineno}'\n"
        "    return [{'fail': f'deadlock: waits at {place} for 8 s', 'at': place}]");
-  orrery("play vote.crank --save run.orrery");
+  orrery("play --trust vote.crank --save run.orrery");
   edit("import json", "# A comment.\nimport json");
 
   const std::string report = orrery("rerun run.orrery").printed;
@@ -171,7 +171,7 @@ TEST_F(OwnRaftRun, AnEditThatCrashesIsNotCalledAFix) {
 
 TEST_F(OwnRaftRun, RerunOfARunWithoutAViolationGivesNoVerdict) {
   write("short.crank", "cluster 3 --program \"python3 node.py\"\nrun 10ms\n");
-  orrery("play short.crank --save short.orrery");
+  orrery("play --trust short.crank --save short.orrery");
   EXPECT_EQ(orrery("rerun short.orrery").status, 3);
 }
 

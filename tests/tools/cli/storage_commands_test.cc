@@ -101,7 +101,7 @@ TEST(Storage, FilesWithMemberDataAreReadableOnlyByTheOwner) {
                                    ejected / ".", n1, run))
                 .status,
             0);
-  ASSERT_EQ(orrery(text("share {} --page {}", run, ejected / "page.html")).status, 0);
+  ASSERT_EQ(orrery(text("share {} --real-data --page {}", run, ejected / "page.html")).status, 0);
 
   const auto others = [&](const std::string& file) {
     const auto rights = std::filesystem::status(ejected / file).permissions();

@@ -46,7 +46,7 @@ class UntrustedFiles : public testing::Test {
           "# Lab: first-watch\n# Part 1\nanswer 3\nsave notes.txt\n"
           "include private.crank\n" +
               starts);
-    ASSERT_EQ(as("sender", "play sent/starts.crank --save sent/run.orrery").status, 0);
+    ASSERT_EQ(as("sender", "play --trust sent/starts.crank --save sent/run.orrery").status, 0);
     ASSERT_EQ(as("sender", "share sent/run.orrery --text --page sent/page.html").status, 0);
     ASSERT_GE(::inotify_add_watch(watcher_.number(), (work() + "node").c_str(), IN_OPEN), 0);
   }
@@ -168,7 +168,7 @@ TEST_F(UntrustedFiles, GradingHasNoSideEffects) {
 // The class server runs this command.
 TEST_F(UntrustedFiles, GradingAClassStartsNoProgram) {
   // Not even a program that the teacher has started before.
-  ASSERT_EQ(as("reader", "play sent/starts.crank").status, 0);
+  ASSERT_EQ(as("reader", "play --trust sent/starts.crank").status, 0);
   ASSERT_TRUE(has_started());
   EXPECT_EQ(harmless("grade first-watch --class sent/class --feedback ../out/back").status, 0);
   EXPECT_FALSE(platform::names_in(root() + "out/back").empty());
@@ -184,11 +184,21 @@ TEST_F(UntrustedFiles, AnUntrustedScriptCanLoadItsOwnOutputAndIncludeASiblingScr
   EXPECT_THAT(result.out, HasSubstr("kept"));
 }
 
-TEST_F(UntrustedFiles, TypedCommandsAndThePlayCommandMayAccessFilesAndStartPrograms) {
-  EXPECT_EQ(as("reader", "play sent/writes.crank").status, 0);
+TEST_F(UntrustedFiles, APlayedScriptStartsNoProgramAndReplacesNoFile) {
+  // Not even a program that the user has trusted before.
+  ASSERT_EQ(as("reader", "play --trust sent/starts.crank").status, 0);
+  ASSERT_TRUE(has_started());
+  for (const char* file : {"starts", "writes", "includes", "listens"}) {
+    EXPECT_EQ(harmless(text("play sent/{}.crank", file)).status, 2) << file;
+    EXPECT_EQ(harmless("console", text("include sent/{}.crank\n", file)).status, 2) << file;
+  }
+  harmless("lab sent/lab", "quit\n");
+}
+
+TEST_F(UntrustedFiles, TypedCommandsMayAccessFilesAndStartPrograms) {
+  EXPECT_EQ(as("reader", "console", "put a b\nsave notes.txt --force\n").status, 0);
   EXPECT_THAT(platform::read_file(work() + "notes.txt").value_or(""),
               testing::StartsWith("orrery "));
-  EXPECT_THAT(as("reader", "play sent/reads.crank").out, HasSubstr("private-words"));
   EXPECT_EQ(as("reader", "console", "quietly cluster 3 --program ./node\nstep\n").status, 0);
   EXPECT_TRUE(has_started());
 }
@@ -197,7 +207,7 @@ TEST_F(UntrustedFiles, TheTrustFlagAllowsStartingProgramsAndWritingFiles) {
   EXPECT_EQ(as("reader", "console --trust sent/run.orrery", "crash n1\nrestart n1\n").status, 0);
   EXPECT_TRUE(has_started());
   harmless("console sent/run.orrery", "crash n1\nrestart n1\n");
-  EXPECT_EQ(as("reader", "export --trust sent/writes.crank keys").status, 0);
+  EXPECT_EQ(as("reader", "export --trust --force sent/writes.crank keys").status, 0);
   EXPECT_TRUE(platform::file_exists(work() + "s.db"));
 }
 

@@ -17,6 +17,7 @@ inline sim::WorldConfig live_config(std::uint32_t members, server::Version versi
   config.members = members;
   config.version = version;
   config.settings = live_settings();
+  config.settings.users.bcrypt_cost = 4;  // for speed
   return config;
 }
 

@@ -14,7 +14,7 @@ orrery_library(console
     commands/compaction.cc commands/debugger.cc commands/time_travel.cc commands/workload.cc debugger/breakpoints.cc
     debugger/breakpoint_set.cc debugger/history_scan.cc debugger/marks.cc debugger/notable_steps.cc
     debugger/pins.cc show/server_log.cc debugger/step_search.cc
-    runs/debugger_setup.cc runs/run_in_html.cc runs/incremental_save.cc
+    runs/debugger_setup.cc runs/hidden_passwords.cc runs/run_in_html.cc runs/incremental_save.cc
     runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc
     runs/saved_run_reader.cc show/describe.cc show/show.cc show/show_log.cc show/show_records.cc
     show/show_story.cc show/watch_expressions.cc show/world_terms.cc

@@ -13,6 +13,7 @@
 #include "base/text.h"
 #include "script/console/etcdctl_plan.h"
 #include "script/console/member_references.h"
+#include "script/console/password_hashing.h"
 #include "script/console/runs/earlier_meaning.h"
 #include "script/console/shell/shell_command_translation.h"
 #include "script/console/show/world_terms.h"
@@ -144,7 +145,7 @@ client::Login login_of(const Arguments& arguments) {
   const std::string user = arguments.text("--user");
   const std::size_t colon = user.find(':');
   return {.name = user.substr(0, colon),
-          .password = colon == std::string::npos ? "" : user.substr(colon + 1),
+          .password = colon == std::string::npos ? "" : without_hash_label(user.substr(colon + 1)),
           .keeps_token = arguments.is_on("--keep-token")};
 }
 

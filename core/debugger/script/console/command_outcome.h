@@ -40,6 +40,7 @@ struct Piece {
 struct Save {
   std::string file;
   bool only_branch = false;  // save only the current branch, in format version 1
+  bool is_forced = false;    // replace the file whatever its ending
 };
 
 struct Load {

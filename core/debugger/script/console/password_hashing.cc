@@ -14,13 +14,19 @@ namespace orrery::script {
 
 namespace {
 
+constexpr std::string_view kHashLabel = "bcrypt:";
+// Before it, a line had the bare hash in the password's place.
+constexpr std::uint32_t kModelWithHashLabel = 11;
+
 // The hash that some member stores for this user, if the password matches it.
 std::string stored_hash(const sim::World& world, const std::string& user,
                         const std::string& password) {
+  std::string_view tried;  // members mostly agree, and each comparison is slow on purpose
   for (const server::VolatileState* memory : sim::all_running(world)) {
     const rpc::UserRow* row = memory->auth.users().find(user);
-    if (row == nullptr || !auth::password_matches(row->password.view(), password)) continue;
-    return std::string(row->password.view());
+    if (row == nullptr || row->password.view() == tried) continue;
+    tried = row->password.view();
+    if (auth::password_matches(tried, password)) return std::string(tried);
   }
   return {};
 }
@@ -37,8 +43,14 @@ Result<std::string> hidden_word(const sim::World& world, const std::string& user
 
 Result<std::string> hidden(const sim::World& world, const std::string& user,
                            const std::string& password) {
-  if (auth::is_hash(password)) return password;
-  return hidden_word(world, user, password);
+  const bool has_labels = world.config().settings.model() >= kModelWithHashLabel;
+  const bool is_hash = auth::is_hash(password);
+  if (without_hash_label(password) != password || (is_hash && !has_labels)) return password;
+  // A member would take a bare hash for the password that it stands for, so that is hashed even in 3.4.
+  if (world.config().version == server::Version::V3_4 && !is_hash) return password;
+  return hidden_word(world, user, password).map([&](const std::string& hash) {
+    return has_labels ? text("{}{}", kHashLabel, hash) : hash;
+  });
 }
 
 // Returns the request to use instead. Unlike a new password, a login password may be longer than bcrypt's limit.
@@ -114,9 +126,10 @@ std::optional<Chosen> chosen_in(const Arguments& arguments) {
 Result<void> hide_login(const sim::World& world, Arguments& arguments) {
   const auto login = login_in(arguments, "--user");
   if (!login) return {};
-  const auto hash = hidden(world, login->name, login->password.substr(0, auth::kLongestPassword));
+  const std::string password = login->password.substr(0, auth::kLongestPassword);
+  const auto hash = hidden(world, login->name, password);
   if (!hash) return fail(hash.error());
-  arguments.set("--user", login->name + ":" + *hash);
+  if (*hash != password) arguments.set("--user", login->name + ":" + *hash);
   return {};
 }
 
@@ -125,6 +138,7 @@ Result<void> hide_chosen(const sim::World& world, Arguments& arguments) {
   if (!chosen || chosen->password.empty()) return {};
   const auto hash = hidden(world, chosen->name, chosen->password);
   if (!hash) return fail(hash.error());
+  if (*hash == chosen->password && world.config().version == server::Version::V3_4) return {};
   arguments.set("USER", chosen->name);
   arguments.set(chosen->place, *hash);
   return {};
@@ -140,7 +154,7 @@ bool may_hold_password(const CommandBody& body) {
 }
 
 Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world) {
-  if (!may_hold_password(body) || world.config().version == server::Version::V3_4) return body;
+  if (!may_hold_password(body)) return body;
   PlainCommand out = get<PlainCommand>(body);
   if (out.row->name == "when") {
     const auto fault =
@@ -148,7 +162,9 @@ Result<CommandBody> without_passwords(const CommandBody& body, const sim::World&
           return without_passwords(one.body, world);
         });
     if (!fault) return fail(fault.error());
-    out.arguments.set("TEXT", to_text(*fault));
+    const bool is_kept = world.config().version == server::Version::V3_4 &&
+                         out.arguments.text("TEXT").find("$2") == std::string::npos;
+    if (!is_kept) out.arguments.set("TEXT", to_text(*fault));
     return CommandBody(std::move(out));
   }
   const bool chooses = out.row->name == "user";
@@ -158,24 +174,52 @@ Result<CommandBody> without_passwords(const CommandBody& body, const sim::World&
   return CommandBody(std::move(out));
 }
 
+std::string without_hash_label(const std::string& password) {
+  const bool is_labeled = password.starts_with(kHashLabel) &&
+                          auth::is_hash(std::string_view(password).substr(kHashLabel.size()));
+  return is_labeled ? password.substr(kHashLabel.size()) : password;
+}
+
+CommandBody with_other_passwords(const CommandBody& body,
+                                 const std::function<std::string(const std::string&)>& other) {
+  const auto* plain = get_if<PlainCommand>(&body);
+  if (plain == nullptr) return body;
+  PlainCommand out = *plain;
+  Arguments& arguments = out.arguments;
+  if (const auto login = login_in(arguments, "--user"))
+    arguments.set("--user", login->name + ":" + other(login->password));
+  if (const auto chosen = out.row->name == "user" ? chosen_in(arguments) : std::nullopt) {
+    const bool is_in_name = !arguments.has(chosen->place);
+    const std::string password = other(chosen->password);
+    arguments.set("USER", is_in_name ? chosen->name + ":" + password : chosen->name);
+    if (!is_in_name) arguments.set(chosen->place, password);
+  } else if (out.row->name == "user" && arguments.has("add")) {
+    // With --no-password, a password is ignored.
+    arguments.leave_out("--new-user-password");
+  }
+  const bool holds_command =
+      out.row->name == "when" || out.row->name == "repeat" || out.row->name == "quietly";
+  if (holds_command && names_a_password(arguments.text("TEXT"))) {
+    const auto inner = parse_command_text("", arguments.text("TEXT"));
+    if (inner) arguments.set("TEXT", to_text(with_other_passwords(inner->body, other)));
+  }
+  return CommandBody(std::move(out));
+}
+
 std::string with_dotted_passwords(const std::string& line) {
   // A word that to_text() leaves without quotes.
   static const std::string stand_in = "0PASSWORD0";
   if (!names_a_password(line)) return line;
   const auto command = parse_command_text("", line);
-  if (!command || !may_hold_password(command->body)) return line;
-  PlainCommand dotted = get<PlainCommand>(command->body);
-  Arguments& arguments = dotted.arguments;
-  if (const auto login = login_in(arguments, "--user"))
-    arguments.set("--user", login->name + ":" + stand_in);
-  if (const auto chosen = dotted.row->name == "user" ? chosen_in(arguments) : std::nullopt) {
-    const bool is_added = arguments.has("add");
+  if (!command) return line;
+  CommandBody dotted =
+      with_other_passwords(command->body, [](const std::string&) { return stand_in; });
+  if (dotted == command->body) return line;
+  // `user add` is shown in its short form.
+  auto& [row, arguments] = get<PlainCommand>(dotted);
+  if (row->name == "user" && arguments.has("--new-user-password")) {
     arguments.leave_out("--new-user-password");
-    arguments.set(is_added ? "USER" : "VALUE", (is_added ? chosen->name + ":" : "") + stand_in);
-  }
-  if (dotted.row->name == "when") {
-    return line.substr(0, line.find(arguments.text("TEXT"))) +
-           with_dotted_passwords(arguments.text("TEXT"));
+    arguments.set("USER", arguments.text("USER") + ":" + stand_in);
   }
   std::string out = to_text(dotted);
   for (std::size_t at = 0; (at = out.find(stand_in, at)) != std::string::npos;)

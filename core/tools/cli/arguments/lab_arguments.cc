@@ -60,6 +60,7 @@ void add_lab_commands(ProgramCommands& all) {
   command->add_option("--student", options.student,
                       "Your student ID. Each ID gets its own variant of the lab, in which details "
                       "such as key names differ");
+  add_force_flag(command);
   command->footer("example: orrery lab 1 --part 3");
 
   const auto [check, checked] = all.add("check", check_labs,

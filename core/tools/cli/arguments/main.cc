@@ -63,6 +63,7 @@ void add_play(ProgramCommands& all) {
                  "Update the script file: replace its expected output with the actual output")
       ->excludes(part);
   command->add_flag("--trust", options.trust, kTrustHelp);
+  add_force_flag(command);
   command->footer("example: orrery play labs/01-first-watch --save first.orrery");
 }
 
@@ -154,6 +155,7 @@ void add_grade(ProgramCommands& all, const std::string& program) {
   command->add_flag_callback("--allow-unconfined", platform::allow_unconfined,
                              "Run submitted code even if the kernel lacks the Landlock sandbox; "
                              "the code can then access your files");
+  add_force_flag(command);
   command->footer(
       "example: orrery grade 1\n"
       "         orrery grade 3 vote.cc\n"
@@ -175,6 +177,7 @@ void add_console(ProgramCommands& all) {
       all.add("console", console, "Start an interactive console that controls a simulated cluster");
   command->add_option("WHAT", options.what, "A script, lab or saved run (*.orrery) to start from");
   command->add_flag("--trust", options.trust, kTrustHelp);
+  add_force_flag(command);
   command->footer(
       "example: orrery console labs/01-first-watch\n"
       "         echo 'put hello world1' | orrery console");
@@ -293,10 +296,16 @@ void add_share(ProgramCommands& all) {
   command->add_flag(
       "--text", options.text,
       "Include only a text description of the run's events, without the interactive simulator");
-  command->add_flag(
-      "--anonymize", options.without_values,
-      "Replace keys, values and names with pseudonyms of the same length and sort order");
+  command->add_flag("--anonymize", options.without_values,
+                    "Replace keys, values and names with pseudonyms of the same length and sort "
+                    "order, also in a simulated run. A real cluster's are replaced by default");
+  command
+      ->add_flag("--real-data", options.real_data,
+                 "Keep the keys, values and names of a real cluster or of real clients, for all "
+                 "readers of the page to see")
+      ->excludes("--anonymize");
   command->add_flag("--trust", options.trust, kTrustHelp);
+  add_force_flag(command);
   command->footer("example: orrery share found/RevMonotone-seed1.orrery");
 }
 
@@ -334,11 +343,13 @@ void add_script_search_options(CLI::App* command, FuzzCommand& options) {
   command->add_option("SCRIPT", options.script,
                       "Instead of random schedules, add faults to this script (*.crank) at each of "
                       "its moments, and play its later lines");
-  command->add_option("--goal", options.goal,
-                      "With SCRIPT, what to find: a condition that holds at its end, an error "
-                      "message, a line of the server log, one of etcd's assertions, or "
-                      "failed-write, stale-read, missed-event, canceled-watch, "
-                      "lost-lease, two-holders or broken-guarantee (the default)");
+  command->add_option(
+      "--goal", options.goal,
+      "With SCRIPT, what to find: a condition that holds at its end, an error "
+      "message, a line of the server log, one of etcd's assertions, or "
+      "failed-write, stale-read, missed-event, canceled-watch, "
+      "lost-lease, two-holders, broken-guarantee or failed-check. The default is failed-check if "
+      "the script has `expect` or `always` lines, and else broken-guarantee");
   command
       ->add_option("--faults", options.faults,
                    "With SCRIPT, how many faults to add at most (default: 2)")
@@ -438,8 +449,8 @@ std::vector<std::string> arguments_of(int argc, char** argv) {
 bool names_lab(std::span<const std::string> args) {
   for (std::size_t i = 1; i < args.size(); ++i) {
     if (!args[i].starts_with("-")) return true;
-    const bool is_flag =
-        args[i] == "--json" || args[i] == "--whole" || args[i] == "--allow-unconfined";
+    const bool is_flag = args[i] == "--json" || args[i] == "--whole" || args[i] == "--force" ||
+                         args[i] == "--allow-unconfined";
     if (!is_flag && args[i].find('=') == std::string::npos) ++i;
   }
   return false;

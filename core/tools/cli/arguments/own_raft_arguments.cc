@@ -15,6 +15,7 @@ void add_rerun(ProgramCommands& all) {
   command->add_option("RUN", options.run, "A saved run of your program (*.orrery)")->required();
   command->add_option("--save", options.save, "Save both runs to this file, as two branches");
   command->add_flag("--trust", options.trust, kTrustHelp);
+  add_force_flag(command);
   command->footer("example: orrery rerun failure.orrery");
 }
 
@@ -38,6 +39,7 @@ void add_debug(ProgramCommands& all) {
   command->add_option("--events", options.events,
                       "Start no debugger, and write the member's events to this file");
   command->add_flag("--trust", options.trust, kTrustHelp);
+  add_force_flag(command);
   command->footer("example: orrery debug failure.orrery --step 212");
 }
 

@@ -12,6 +12,7 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/print.h"
+#include "cli/trust.h"
 
 namespace orrery::cli {
 
@@ -44,6 +45,11 @@ class ProgramCommands {
   CLI::App& app_;
   std::vector<std::pair<CLI::App*, std::function<int()>>> acts_;
 };
+
+// Adds --force to a subcommand that writes files.
+inline void add_force_flag(CLI::App* command) {
+  command->add_flag_callback("--force", allow_replacing_files, kForceHelp);
+}
 
 // Adds `lab` and the subcommands for lab authors and teachers.
 void add_lab_commands(ProgramCommands& all);

@@ -88,7 +88,8 @@ void add_serve(ProgramCommands& all) {
                       "Keep the members' data in this directory, updated at every fsync. The next "
                       "start resumes from that data");
   command->add_option("--record", options.record,
-                      "Save the server's run to this file, so that it can be replayed");
+                      "Save the server's run to this file, so that it can be replayed. If the file "
+                      "exists, the run goes to NAME-2.orrery");
   command->footer("example: orrery serve --members 3 --listen-client-port 0,0,0");
 }
 
@@ -125,7 +126,8 @@ void add_mirror(ProgramCommands& all) {
   const auto [command, options] = all.add(
       "mirror-script", mirror_script,
       "Check that a live cluster and the simulator give the same responses\nSends a script's "
-      "client requests to both the simulator and a fresh Orrery or etcd cluster.\nExits with 1 if "
+      "client requests to both the simulator and an Orrery or etcd cluster without keys.\nExits "
+      "with 1 if "
       "any response or watch event differs. Exits with 3 if the script injects faults,\nsuch as "
       "crashes; use `orrery confirm` for such scripts.\nThe comparison ignores cluster and member "
       "IDs, Raft terms and indexes, which member is leader,\nfile sizes, versions, auth tokens, "

@@ -20,6 +20,9 @@ void add_runs(ProgramCommands& all) {
   history->add_option("--seconds", of_history.seconds,
                       "Time limit per file in seconds (default: 60)");
   history->add_option("--memory", of_history.megabytes, "Memory limit in MB (default: 1000)");
+  history->add_option(
+      "--initial", of_history.initial,
+      "The value that every key had before the history began, such as 0 (default: none)");
   history->add_flag("--json", of_history.json, "Print one JSON object per file");
   history->footer("example: orrery check-history etcd_000.log");
 
@@ -30,6 +33,7 @@ void add_runs(ProgramCommands& all) {
   take->add_option("FORMAT", of_take.format, "One of these formats:\n" + format_list())->required();
   take->add_option("--to", of_take.to, "Output file (default: standard output)");
   take->add_flag("--trust", of_take.trust, kTrustHelp);
+  add_force_flag(take);
   take->footer("example: orrery export first.orrery perfetto --to first.json");
 
   const auto [join, of_join] = all.add(
@@ -39,6 +43,7 @@ void add_runs(ProgramCommands& all) {
                    "ORRERY_RECORD is set")
       ->required();
   join->add_option("-o,--to", of_join.to, "Output file for the merged run")->required();
+  add_force_flag(join);
   join->footer("example: orrery join a.orrery b.orrery c.orrery -o all.orrery");
 }
 
@@ -52,6 +57,7 @@ void add_snapshot(ProgramCommands& all) {
       all.add("save", snapshot_save, "Write a snapshot of a stopped member's database", snapshot);
   save->add_option("DATADIR", of_save.file, "A data directory or db file")->required();
   save->add_option("FILE", of_save.to, "The snapshot file to write")->required();
+  add_force_flag(save);
   save->footer("example: orrery snapshot save default.etcd backup.db");
 
   const auto [status, of_status] = all.add(

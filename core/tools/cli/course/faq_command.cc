@@ -65,7 +65,7 @@ int ask(const std::vector<std::string>& args) {
   if (!question) return stopped(question.error());
   auto play = course::ScriptPlayer::open(fs::absolute(question->file));
   if (!play) return stopped(play.error());
-  play->session().grant(user_capabilities());
+  play->session().grant(script_capabilities());
   const course::OutputFormat style = terminal_style();
   out(question->text + "\n");
   {

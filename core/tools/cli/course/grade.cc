@@ -3,6 +3,7 @@
 #include "course/grade.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <utility>
 
@@ -16,6 +17,7 @@
 #include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "cli/script_terminal_io.h"
+#include "cli/trust.h"
 #include "course/function_grader/exercise_source.h"
 #include "course/lab_catalog.h"
 #include "course/record_integrity.h"
@@ -134,10 +136,12 @@ Result<void> check_grade_outputs(const GradeOptions& options) {
                                        options.gradescope,
                                        options.junit,
                                        is_zip ? options.feedback : std::string()};
+  constexpr std::array<std::string_view, 7> kEndings{
+      ".csv", course::kPageEndings, ".csv", ".csv", ".json", ".xml", ".zip"};
   for (auto file = files.begin(); file != files.end(); ++file) {
     if (is_record_in(options.folder, *file)) inputs.push_back(*file);
-    if (const auto writable = platform::check_destination(*file, inputs); !writable)
-      return writable;
+    const std::string_view endings = kEndings.at(static_cast<std::size_t>(file - files.begin()));
+    if (const auto writable = check_output(*file, endings, inputs); !writable) return writable;
     const auto is_same = [&](const std::string& one) { return platform::is_same_file(one, *file); };
     if (std::any_of(files.begin(), file, is_same) && !platform::is_stream(*file)) {
       return fail(

@@ -54,7 +54,7 @@ Result<course::LabProgress> graded_course(const LabOptions& options,
 
 Result<void> check_lab_outputs(const LabOptions& options) {
   const std::string script = course::find_script(options.what).value_or("");
-  const auto run = platform::check_destination(options.save, {script, options.record});
+  const auto run = check_output(options.save, course::kRunEndings, {script, options.record});
   // With --step the record may be a submission that is only viewed.
   if (!run || options.record.empty() || options.step > 0) return run;
   return platform::file_exists(options.record)
@@ -77,7 +77,7 @@ int lab(const LabOptions& options) {
   auto course = options.step > 0 ? graded_course(options, *record)
                                  : course::LabProgress::open(options.what, record->student());
   if (!course) return stopped(course.error());
-  course->grant_script(user_capabilities());
+  course->grant_script(script_capabilities());
   if (options.part > course->parts().size()) {
     return stopped({Errc::InvalidArgument, text("--part: expected a part of \"{}\", from 1 to {}",
                                                 course->title(), course->parts().size())});

@@ -73,13 +73,11 @@ OrderedJson json_of(const KeyVerdict& key) {
                           {"returned", one.operation.returned},
                           {"why", linearizability::to_text(one)}});
   }
-  OrderedJson object = {{"key", valid_utf8(key.key)},
-                        {"verdict", order_text(key.order)},
-                        {"operations", key.operations},
-                        {"ordered", key.ordered},
-                        {"misfits", violations}};
-  if (key.begins_with_zero) object["begins_with"] = "0";
-  return object;
+  return {{"key", valid_utf8(key.key)},
+          {"verdict", order_text(key.order)},
+          {"operations", key.operations},
+          {"ordered", key.ordered},
+          {"misfits", violations}};
 }
 
 std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
@@ -115,6 +113,21 @@ std::uint64_t memory_of(const CheckHistoryOptions& options) {
   return std::min<std::uint64_t>(options.megabytes, 1'000'000) * 1'000'000;
 }
 
+bool reads_zero_for_nil(const HistoryVerdict& verdict) {
+  const auto is_zero = [](const linearizability::Operation& one) {
+    return one.kind == linearizability::Operation::Kind::Read ? one.value == "0"
+                                                              : one.expected == "0";
+  };
+  for (const KeyVerdict& key : verdict.keys) {
+    for (const linearizability::OrderViolation& one : key.order_violations) {
+      const bool could_be_absent =
+          std::ranges::count(one.possible, std::optional<std::string>()) > 0;
+      if (is_zero(one.operation) && could_be_absent) return true;
+    }
+  }
+  return false;
+}
+
 Order check_and_print(const std::string& file, const linearizability::History& history,
                       const CheckHistoryOptions& options) {
   if (!linearizability::has_response(history)) {
@@ -125,9 +138,10 @@ Order check_and_print(const std::string& file, const linearizability::History& h
   Clock::time_point deadline = deadline_of(options);
   const HistoryVerdict verdict = linearizability::check_history(
       history, {.bytes = memory_of(options), .go_on = [&] { return Clock::now() < deadline; }});
-  if (!history.doubt.empty() && verdict.doubt.empty()) err(text("{}: {}\n", file, history.doubt));
   out(options.json ? json_of(file, verdict)
                    : text("{}: {}", file, describe_verdict(verdict, options)));
+  if (!options.initial && reads_zero_for_nil(verdict))
+    err(text("{}: if the keys began with the value 0, add --initial 0\n", file));
   return verdict.order;
 }
 
@@ -214,8 +228,9 @@ Result<std::vector<Order>> check_path(const std::string& file, const CheckHistor
   if (const std::string utf8 = script::utf8_text(*bytes); robustness::is_operations_file(utf8)) {
     return std::vector{check_operations(file, utf8, options)};
   }
-  const auto history = history_in(file, *bytes);
+  auto history = history_in(file, *bytes);
   if (!history) return fail(history.error());
+  if (options.initial) history->initial = options.initial;
   if (!history->ignored_fields.empty()) {
     err(text("{}: the verdict does not take these fields into account: {}\n", file,
              quoted(joined(history->ignored_fields, ", "))));

@@ -5,8 +5,8 @@
 #include "cli/trust.h"
 #include "course/lab_catalog.h"
 #include "exporter/formats.h"
-#include "platform/destination.h"
 #include "platform/files.h"
+#include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_in_html.h"
 #include "session/file_session.h"
 #include "session/script_narration.h"
@@ -14,11 +14,12 @@
 
 namespace orrery::cli {
 
-Result<LoadedRun> run_of(const std::string& what, const std::string& destination, bool trust) {
+Result<LoadedRun> run_of(const std::string& what, const std::string& destination,
+                         std::string_view endings, bool trust) {
   const bool is_saved = script::names_saved_run(what);
   const auto file = is_saved ? Result<std::string>(what) : course::find_script(what);
   if (!file) return fail(file.error());
-  if (const auto writable = platform::check_destination(destination, {*file}); !writable)
+  if (const auto writable = check_output(destination, endings, {*file}); !writable)
     return fail(writable.error());
   if (is_saved) {
     auto timeline = course::read_and_replay(what);
@@ -61,15 +62,20 @@ int export_run(const ExportOptions& options) {
     return stopped({Errc::InvalidArgument, text("unknown format {}; the formats are:\n{}",
                                                 quoted(options.format), format_list())});
   }
-  const auto run = run_of(options.what, options.to, options.trust);
+  const auto run = run_of(options.what, options.to, text(".{}", format->ending), options.trust);
   if (!run) return stopped(run.error());
-  const std::string written = format->write(run->timeline, {}).value_or("");
+  // Where passwords cannot be replaced, the run has outside data, and its export is as private as the run.
+  const sim::Timeline timeline =
+      script::with_hidden_passwords(run->timeline).value_or(run->timeline);
+  if (const auto possible = exporter::check_exportable(*format, timeline); !possible)
+    return stopped(possible.error());
+  const std::string written = format->write(timeline, {}).value_or("");
   if (options.to.empty()) {
     out(written);
     return run->status;
   }
-  const auto done =
-      platform::write_file(options.to, written, {.is_private = course::holds_disks(run->timeline)});
+  const auto done = platform::write_file(options.to, written,
+                                         {.is_private = course::has_outside_data(run->timeline)});
   return done ? run->status : stopped(done.error());
 }
 

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -23,6 +24,7 @@ struct CheckHistoryOptions {
   std::vector<std::string> files;
   std::uint64_t seconds = 60;  // for each file
   std::uint64_t megabytes = 1000;
+  std::optional<std::string> initial = {};  // of every key
   bool json = false;
 };
 
@@ -39,7 +41,8 @@ struct LoadedRun {
 
 // Loads a saved run, or plays a script or lab, after checking that `destination` can take the output. A run that ends
 // in a failed expectation is returned, because it shows the failure. Any other error of the script is an error.
-Result<LoadedRun> run_of(const std::string& what, const std::string& destination, bool trust);
+Result<LoadedRun> run_of(const std::string& what, const std::string& destination,
+                         std::string_view endings, bool trust);
 
 struct ExportOptions {
   std::string what;    // a saved run, a script or a lab
@@ -69,6 +72,7 @@ struct ShareOptions {
   std::string at = {};          // the initial step or mark; empty = the most relevant one
   bool text = false;            // text only, without the web app
   bool without_values = false;  // anonymize keys, values and names, keeping length and order
+  bool real_data = false;       // do not anonymize a real cluster's
   bool trust = false;           // a script gets the user's capabilities
 };
 

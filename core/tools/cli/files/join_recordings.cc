@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
-#include "platform/destination.h"
+#include "cli/trust.h"
 #include "platform/files.h"
 #include "script/console/runs/join_runs.h"
 #include "script/console/runs/run_file.h"
@@ -20,7 +20,7 @@ Result<script::RecordedMember> read_record(const std::string& file) {
 }
 
 Result<script::JoinedRuns> join_files(const JoinOptions& options) {
-  if (const auto writable = platform::check_destination(options.to, options.files); !writable)
+  if (const auto writable = check_output(options.to, ".orrery", options.files); !writable)
     return fail(writable.error());
   std::vector<script::RecordedMember> records;
   for (const std::string& file : options.files) {

@@ -4,9 +4,10 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
+#include "cli/trust.h"
+#include "platform/destination.h"
 #include "platform/files.h"
-#include "real_etcd/anonymize/anonymize_run.h"
-#include "real_etcd/anonymize/leak_check.h"
+#include "real_etcd/anonymize/shareable_run.h"
 #include "session/file_session.h"
 #include "session/shared_page.h"
 #include "session/web_app_file.h"
@@ -44,9 +45,31 @@ Result<std::string> page_of(const std::string& title, const std::string& shell,
                              at ? *at : course::moment_that_matters(timeline), narration);
 }
 
-Error not_without_values(const Error& error) {
+anonymize::SharedData shared_data(const ShareOptions& options) {
+  if (options.without_values) return anonymize::SharedData::None;
+  return options.real_data ? anonymize::SharedData::All : anonymize::SharedData::Simulated;
+}
+
+Error no_page(const Error& error, const ShareOptions& options) {
+  if (options.real_data) {
+    return {error.code, text("No page was written, because {}. Leave out --real-data to get one "
+                             "with pseudonyms.",
+                             error.detail)};
+  }
   return {error.code,
-          text("This run cannot be anonymized: {}. No page was written.", error.detail)};
+          text("This run cannot be anonymized: {}. No page was written.{}", error.detail,
+               options.without_values ? "" : " To publish its data as it is, add --real-data.")};
+}
+
+// A page that is named after the run replaces only its equal without a question.
+Result<void> write_page(const std::string& file, const std::string& page,
+                        const ShareOptions& options, bool is_private) {
+  const bool is_same = platform::holds_data(file) && platform::read_file(file).value_or("") == page;
+  if (options.page.empty() && !is_same) {
+    const auto allowed = course::check_replacement(file, course::kUnnamedFile, user_capabilities());
+    if (!allowed) return allowed;
+  }
+  return platform::write_file(file, page, {.is_private = is_private});
 }
 
 }  // namespace
@@ -54,21 +77,13 @@ Error not_without_values(const Error& error) {
 int share(const ShareOptions& options) {
   const std::string name = bare_name(options.what);
   const std::string file = options.page.empty() ? name + ".html" : options.page;
-  auto run = run_of(options.what, file, options.trust);
+  auto run = run_of(options.what, file, course::kPageEndings, options.trust);
   if (!run) return stopped(run.error());
   const auto at = opening_step(options.at, *run);
   if (!at) return stopped(at.error());
-  Result<sim::Timeline> timeline = std::move(run->timeline);
-  const std::string data = course::data_within(*timeline);
-  anonymize::Pseudonyms pseudonyms;
-  if (options.without_values) {
-    timeline = anonymize::anonymized(*timeline, &pseudonyms);
-    if (!timeline) return stopped(not_without_values(timeline.error()));
-  } else if (!data.empty()) {
-    err(data + " --anonymize replaces them with pseudonyms.\n");
-  }
-  const std::string title =
-      options.title.empty() ? pseudonyms.replace_in_text(name) : options.title;
+  const auto shared = anonymize::shareable(run->timeline, shared_data(options));
+  if (!shared) return stopped(no_page(shared.error(), options));
+  const std::string title = options.title.empty() ? shared->title_from(name) : options.title;
   const std::string shell = options.text ? "" : course::read_web_app();
   if (!options.text && shell.empty()) {
     err("The page shows the run as text only. To embed the simulator, run ./labs/page once in "
@@ -76,16 +91,20 @@ int share(const ShareOptions& options) {
   }
   // Free text cannot be anonymized.
   const auto page =
-      page_of(title, shell, *timeline, *at, options.without_values ? "" : run->narration);
+      page_of(title, shell, shared->timeline, *at, shared->pseudonyms ? "" : run->narration);
   if (!page) return stopped(page.error());
-  if (options.without_values) {
-    const auto clean =
-        anonymize::check_no_leak({.html = *page, .title = title, .web_app = shell}, pseudonyms);
-    if (!clean) return stopped(not_without_values(clean.error()));
+  if (const auto clean = shared->check({.html = *page, .title = title, .web_app = shell}); !clean)
+    return stopped(no_page(clean.error(), options));
+  const bool is_private = options.real_data && course::has_outside_data(shared->timeline);
+  if (const auto written = write_page(file, *page, options, is_private); !written)
+    return stopped(written.error());
+  if (shared->pseudonyms && !options.without_values) {
+    err("The run has data from outside the simulator, so the page has pseudonyms for its keys, "
+        "values and names. --real-data keeps them.\n");
   }
-  const bool is_private = !options.without_values && course::holds_disks(*timeline);
-  const auto written = platform::write_file(file, *page, {.is_private = is_private});
-  if (!written) return stopped(written.error());
+  if (const std::string data = course::data_within(run->timeline);
+      options.real_data && !data.empty())
+    err(data + "\n");
   out(text("{}: open it in any browser, or in Orrery: orrery console {}\n", file,
            shell_word(file)));
   return run->status;

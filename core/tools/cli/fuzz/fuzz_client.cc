@@ -136,7 +136,10 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
                   const std::string& order_violation) {
   const std::string folder = command.save.empty() ? "." : command.save;
   (void)platform::make_folder(folder);
-  const std::string base = folder + "/client";
+  std::string base = folder + "/client";
+  const auto is_taken = [&](const char* ending) { return platform::file_exists(base + ending); };
+  for (int number = 2; is_taken(".crank") || is_taken(".history") || is_taken(".orrery"); ++number)
+    base = text("{}/client-{}", folder, number);
   const std::string script = text(
       "# Faults to inject while `{}` runs. Start the cluster with:\n"
       "#   orrery serve --members {} --console < {}.crank\n{}\n",

@@ -53,10 +53,18 @@ Result<void> refuse_seed_options(const FuzzCommand& command) {
   return platform::check_output_folder(command.save);
 }
 
-Result<outcomes::UserReport> report_in(const FuzzCommand& command) {
+bool is_check(const scenario::UserLine& line) {
+  return line.kind == scenario::UserLine::Kind::Check ||
+         line.kind == scenario::UserLine::Kind::Invariant;
+}
+
+Result<outcomes::UserReport> report_in(const FuzzCommand& command,
+                                       const scenario::UserLines& lines) {
   outcomes::UserReport out{.uses_expects = command.uses_expects};
   if (command.goal.empty() && command.uses_expects) return out;
-  auto goal = outcomes::parse_goal(command.goal.empty() ? "broken-guarantee" : command.goal);
+  const std::string usual(std::ranges::any_of(lines, is_check) ? outcomes::kFailedCheck
+                                                               : "broken-guarantee");
+  auto goal = outcomes::parse_goal(command.goal.empty() ? usual : command.goal);
   if (!goal) return fail(Errc::InvalidArgument, "--goal: " + goal.error().detail);
   out.goal = *std::move(goal);
   return out;
@@ -68,23 +76,20 @@ Result<outcomes::FaultSearch> search_for(const FuzzCommand& command,
   const auto limits = outcomes::parse_fault_families(command.only);
   if (!limits)
     return fail(Errc::InvalidArgument, "--only: with a script, " + limits.error().detail);
-  auto report = report_in(command);
-  if (!report) return fail(report.error());
   auto written = course::script_in(command.script).and_then(scenario::lines_of_script);
   if (!written) return fail(written.error());
-  for (const scenario::UserLine& line : *written) {
-    if (line.kind == scenario::UserLine::Kind::Invariant) {
-      err(text("Note: the search does not check `{}`; state what to find with --goal\n",
-               line.text));
-    }
-  }
-  scenario::UserLines lines = scenario::without_asides(*std::move(written));
+  auto report = report_in(command, *written);
+  if (!report) return fail(report.error());
+  const bool seeks_failure =
+      report->goal && report->goal->kind == outcomes::Goal::Kind::FailedCheck;
+  scenario::UserLines lines = *std::move(written);
+  // With another goal and without --expected, the checks describe the run without a fault.
+  std::erase_if(lines, [&](const scenario::UserLine& line) {
+    if (is_check(line) && seeks_failure) return false;
+    return line.is_aside() || (is_check(line) && !command.uses_expects);
+  });
   const auto config = scenario::config_of(lines.front().text, server::kServerModel);
   if (!config) return fail(config.error());
-  // Without --expected, they describe the run without a fault.
-  std::erase_if(lines, [&](const scenario::UserLine& line) {
-    return line.kind == scenario::UserLine::Kind::Check && !command.uses_expects;
-  });
   return outcomes::FaultSearch::plan(*config, std::move(lines), *std::move(report), command.faults,
                                      *limits, progress);
 }
@@ -161,11 +166,11 @@ Result<std::vector<FoundScript>> saved_scripts(const FuzzCommand& command,
     FoundScript& one = scripts.emplace_back();
     one.text = outcomes::script_of(find, run.search(), until_interrupted());
     if (command.save.empty()) continue;
-    one.file = stem + letter + ".crank";
     const auto written = platform::make_folder(command.save).and_then([&] {
-      return platform::write_file(one.file, one.text);
+      return platform::write_new_file(stem + letter + ".crank", one.text);
     });
     if (!written) return fail(written.error());
+    one.file = *written;
   }
   return scripts;
 }

@@ -10,6 +10,7 @@
 #include "cli/fuzz/go_raft_campaign.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
@@ -87,9 +88,7 @@ Result<std::string> keep_run(const FuzzCommand& command, const fuzz::FuzzFind& f
   sim::Timeline run = fuzz::timeline_of(find);
   // Records the violation in the run, so that it is visible when the file is opened.
   invariants::record_failure(run, find.violation);
-  const auto written = platform::write_file(file, script::to_text(script::record(run)));
-  if (!written) return fail(written.error());
-  return file;
+  return platform::write_new_file(file, script::to_text(script::record(run)));
 }
 
 // How much shorter the run became.
@@ -132,9 +131,10 @@ Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::FuzzFind& find
     if (!run) return fail(run.error());
     out.run = *run;
   }
-  out.file = failure_stem(command, find, seed) + ".crank";
-  const auto kept = platform::write_file(out.file, out.script);
+  const auto kept =
+      platform::write_new_file(failure_stem(command, find, seed) + ".crank", out.script);
   if (!kept) return fail(kept.error());
+  out.file = *kept;
   return out;
 }
 

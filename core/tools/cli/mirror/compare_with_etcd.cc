@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings/plural.h"
 #include "base/text.h"
 #include "cli/mirror/client_program_replay.h"
 #include "cli/print.h"
@@ -376,6 +377,35 @@ client::Login login_of(const std::string& user) {
   return {.name = user.substr(0, colon), .password = user.substr(colon + 1)};
 }
 
+// The script's requests would overwrite and delete whatever is there. The endpoints might be of different clusters.
+Result<void> check_empty(MirroredCluster& cluster, const MirrorOptions& options) {
+  rpc::RangeRequest all;
+  all.key = all.range_end = Blob(BytesView("\0", 1));
+  all.count_only = true;
+  all.serializable = true;  // a learner serves no other read
+  for (std::uint32_t via = 1; via <= options.endpoints.size(); ++via) {
+    const std::string& endpoint = options.endpoints[via - 1];
+    const auto found =
+        cluster.inspect(via, login_of(options.user), all).and_then([](const Bytes& bytes) {
+          return rpc::decode<rpc::RangeResponse>(bytes);
+        });
+    if (!found) {
+      return fail(
+          Errc::InvalidArgument,
+          text("--endpoints {}: cannot tell whether the cluster has keys ({}), so the script "
+               "was not sent. With authentication, --user must be able to read all keys",
+               endpoint, found.error().detail));
+    }
+    if (found->count == 0) continue;
+    return fail(
+        Errc::InvalidArgument,
+        text("--endpoints {}: the cluster already has {}, which the script could change, so "
+             "it was not sent. Start an empty cluster for it",
+             endpoint, count_text(static_cast<std::size_t>(found->count), "key")));
+  }
+  return {};
+}
+
 }  // namespace
 
 int mirror_script(const MirrorOptions& options) {
@@ -392,6 +422,7 @@ int mirror_script(const MirrorOptions& options) {
   }
   auto cluster = MirroredCluster::reach(options.endpoints, login_of(options.user));
   if (!cluster) return stopped(cluster.error());
+  if (const auto empty = check_empty(*cluster, options); !empty) return stopped(empty.error());
   return Mirror(options, std::move(*cluster)).play(*commands);
 }
 

@@ -11,6 +11,7 @@
 #include "cli/own_raft/own_raft_commands.h"
 #include "cli/own_raft/recorded_events.h"
 #include "cli/print.h"
+#include "cli/trust.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "session/file_session.h"
@@ -30,6 +31,8 @@ std::vector<std::string> through_target(const RecordedEvents& events) {
 
 int write_events(const RecordedEvents& events, const std::string& file,
                  const std::string& program) {
+  if (const auto writable = check_output(file, ".jsonl .json"); !writable)
+    return stopped(writable.error());
   std::string lines;
   for (const std::string& line : through_target(events)) lines += line + "\n";
   if (const auto written = platform::write_file(file, lines); !written)

@@ -25,6 +25,9 @@ int rerun_function(const RerunOptions& options, course::FileSession& session) {
 }  // namespace
 
 int rerun(const RerunOptions& options) {
+  // The saved run has the old one as a branch, so it may replace it.
+  if (const auto writable = check_output(options.save, course::kRunEndings); !writable)
+    return stopped(writable.error());
   course::FileSession session;
   session.grant(user_capabilities(options.trust));
   const std::string line = "load " + script::word_text(options.run);

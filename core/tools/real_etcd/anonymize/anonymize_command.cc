@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "real_etcd/anonymize/message_fields.h"
 #include "script/console/client_submission.h"
+#include "script/console/password_hashing.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/txn_text.h"
@@ -37,6 +38,7 @@ class Line {
       const auto datum = datum_at(*command.row, place);
       if (place == "TEXT") return pseudonyms_.replace_in_text(word);
       if (!datum) return word;
+      if (datum == Datum::Secret) return secret(word);
       return datum == Datum::Name ? login(word) : pseudonyms_(*datum, word);
     });
     if (command.row->block == script::Block::Txn) change_txn(arguments);
@@ -58,7 +60,13 @@ class Line {
     const std::size_t colon = user.find(':');
     const std::string name = pseudonyms_(Datum::Name, user.substr(0, colon));
     if (colon == std::string::npos) return name;
-    return name + ":" + pseudonyms_(Datum::Secret, user.substr(colon + 1));
+    return name + ":" + secret(user.substr(colon + 1));
+  }
+
+  // A hash keeps its label, and gets the pseudonym that it has on a disk.
+  std::string secret(const std::string& password) {
+    const std::string bare = script::without_hash_label(password);
+    return password.substr(0, password.size() - bare.size()) + pseudonyms_(Datum::Secret, bare);
   }
 
   Pseudonyms& pseudonyms_;

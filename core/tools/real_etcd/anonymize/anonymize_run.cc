@@ -95,6 +95,26 @@ Result<Pseudonyms> data_of(const sim::Timeline& timeline) {
   return pseudonyms;
 }
 
+bool has_real_data(const sim::Timeline& timeline) {
+  Pseudonyms typed;
+  Pseudonyms loaded;
+  const std::size_t length = timeline.branches()[timeline.branch()].length();
+  for (std::size_t at = 1; at <= length; ++at) {
+    const sim::Action action = timeline.action_before(at);
+    if (holds_alternative<sim::Arrive>(action) ||
+        sim::submitted<client::ExternalClientCommand>(action) != nullptr)
+      return true;
+    const bool is_disk = holds_alternative<sim::Install>(action);
+    if (!changed(is_disk ? loaded : typed, action, nullptr) && is_disk) return true;
+  }
+  for (const Datum kind : {Datum::Key, Datum::Value, Datum::Name}) {
+    for (const auto& [datum, pseudonym] : loaded.all(kind)) {
+      if (!typed.all(kind).contains(datum)) return true;
+    }
+  }
+  return false;
+}
+
 Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used) {
   auto pseudonyms = data_of(timeline);
   if (!pseudonyms) return fail(pseudonyms.error());

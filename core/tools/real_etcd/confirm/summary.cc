@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "platform/print.h"
 #include "real_etcd/confirm/setup_check.h"
+#include "script/console/runs/hidden_passwords.h"
 #include "script/console/show/known_messages.h"
 
 namespace orrery::cli {
@@ -181,7 +182,7 @@ std::string summary_markdown(const script::Script& script, const ConfirmPlan& pl
     const std::vector<std::string> flags(argv.begin() + 1, argv.end());
     page += list_section(text("etcd {} with `{}`", series.version, joined(flags, " ")), runs);
   }
-  return page + text("### Script\n\n````\n{}````\n", script::to_text(script));
+  return page + text("### Script\n\n````\n{}````\n", script::with_hidden_passwords(script));
 }
 
 }  // namespace orrery::cli

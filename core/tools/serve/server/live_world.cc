@@ -60,6 +60,8 @@ server::Settings live_settings() {
   // it.
   settings.disk.fsync_latency = Nanos(1);
   settings.watches.progress_interval = seconds(600);
+  // The passwords are real, so they get the cost that etcd uses.
+  settings.users.bcrypt_cost = 10;
   return settings;
 }
 

@@ -40,7 +40,7 @@ def run(orrery: str, language: Path) -> str:
             f'expect leader.var_number("{votes}") > 0\n',
             "utf-8",
         )
-        played = subprocess.run([orrery, "play", "story.crank"], cwd=own, capture_output=True, text=True)
+        played = subprocess.run([orrery, "play", "--trust", "story.crank"], cwd=own, capture_output=True, text=True)
         return "" if played.returncode == 0 else played.stdout[-1000:] + played.stderr
 
 

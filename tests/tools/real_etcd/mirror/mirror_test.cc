@@ -252,10 +252,10 @@ TEST_F(MirrorCommand, SlowCommandsBeforeARenewalDoNotShortenTheWaitForTheLeaseTo
 
 TEST_F(MirrorCommand, AMismatchIsReportedWithTheScriptLineAndBothResponses) {
   const Serving serving("--listen-client-port 0");
-  EXPECT_EQ(mirror(script("cluster 1\nput a 1\n"), serving.endpoints()).status, 0);
+  EXPECT_EQ(mirror(script("cluster 1\nput a 1\ndel a\n"), serving.endpoints()).status, 0);
 
   const Output result =
-      mirror(script("cluster 1\nput b 1\nget a\n"), serving.endpoints(), "--quiet");
+      mirror(script("cluster 1\nput b 1\nget a --rev=2\n"), serving.endpoints(), "--quiet");
 
   EXPECT_EQ(result.status, 1) << result.output;
   EXPECT_NE(result.output.find("   2 put b 1\n     DIFFERS\n"), std::string::npos) << result.output;

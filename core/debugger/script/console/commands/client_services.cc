@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "script/console/client_submission.h"
 #include "script/console/commands/client.h"
+#include "script/console/password_hashing.h"
 
 namespace orrery::script {
 
@@ -39,8 +40,8 @@ Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
 // If the password has been replaced with its hash (script/console/password_hashing.h), the request carries the hash.
 template <class Request>
 client::ClientCommand with_password(Request request, const std::string& password) {
-  if (auth::is_hash(password)) {
-    request.hashed_password = base64(password);
+  if (const std::string hash = without_hash_label(password); auth::is_hash(hash)) {
+    request.hashed_password = base64(hash);
   } else {
     request.password = password;
   }

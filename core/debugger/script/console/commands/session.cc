@@ -108,7 +108,9 @@ Result<void> save(Interpreter& on, const Arguments& arguments) {
         "`save` writes a run, not a web page. Save it as NAME.orrery, and make a page of that "
         "with `orrery share NAME.orrery`, which needs Orrery installed");
   }
-  on.demand(Save{.file = arguments.text("FILE"), .only_branch = arguments.is_on("--branch")});
+  on.demand(Save{.file = arguments.text("FILE"),
+                 .only_branch = arguments.is_on("--branch"),
+                 .is_forced = arguments.is_on("--force")});
   return {};
 }
 
@@ -196,6 +198,8 @@ constexpr std::array kClusterFlags = with_member_flags(std::array{
 constexpr std::array kSaveFlags{
     FlagRow{"branch", '\0', "", "",
             "save only the steps of the current branch, which every release can open"},
+    FlagRow{"force", '\0', "", "",
+            "replace an existing file, even if its name does not end in .orrery or .crank"},
 };
 
 constexpr std::array kSessionCommands{

@@ -12,9 +12,9 @@ set(folders
   tools/own_raft/raft_script tools/real_etcd/diagnose tools/real_etcd/robustness debugger/exporter
   tools/search/outcomes tools/search/fuzz
   tools/api
-  tools/platform debugger/session tools/course/bug_catalog tools/course
+  tools/platform debugger/anonymize debugger/session tools/course/bug_catalog tools/course
   tools/serve tools/serve/etcd
-  tools/own_raft/node_runner tools/real_etcd/importer tools/real_etcd/anonymize tools/real_etcd/mirror tools/real_etcd/confirm
+  tools/own_raft/node_runner tools/real_etcd/importer tools/real_etcd/mirror tools/real_etcd/confirm
   tools/course/function_grader tools/course/raft_grader tools/course/gradebook tools/course/authoring
   tools/cli)
 if(NOT ORRERY_ADD_ONS)
@@ -39,7 +39,7 @@ orrery_merge(model client external_node sim linearizability INTO invariants)
 orrery_merge(narration trace why result question INTO explain)
 orrery_merge(flow debugger rule_catalog plain_code code_outline language etcdctl INTO console)
 orrery_merge(scenario outcomes INTO fuzz)
-orrery_merge(diagnose robustness exporter node_runner importer bug_catalog file_session course raft_grader INTO function_grader)
+orrery_merge(diagnose robustness exporter anonymize node_runner importer bug_catalog file_session course raft_grader INTO function_grader)
 orrery_merge(net_json INTO net_server)
 orrery_merge(net_live net_client etcd mirror INTO confirm)
-orrery_merge(terminal anonymize gradebook authoring cli_confirm cli_own_raft INTO cli)
+orrery_merge(terminal gradebook authoring cli_confirm cli_own_raft INTO cli)

@@ -13,6 +13,7 @@
 #include <QMimeData>
 #include <QPainter>
 
+#include "anonymize/shareable_run.h"
 #include "base/text.h"
 #include "course/bug_catalog/story_files.h"
 #include "exporter/formats.h"
@@ -30,7 +31,6 @@
 #include "gui/session/explainer.h"
 #include "gui/session/figure/story.h"
 #include "platform/user_directories.h"
-#include "real_etcd/anonymize/shareable_run.h"
 #include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_file.h"
 #include "session/shared_page.h"
@@ -76,6 +76,16 @@ Error refusal_to_share(const Error& error) {
           text("This run cannot be anonymized: {}. To publish its data as it is, save it "
                "and use `orrery share --real-data`.",
                error.detail)};
+}
+
+// A run with nothing to hide is shared whole. Of another, only the current branch is, as in a page.
+Result<std::string> text_to_share(Session& session) {
+  const sim::Timeline& run = session.timeline();
+  if (!course::has_outside_data(run) && !script::has_plaintext_passwords(run))
+    return session.saved_text();
+  const auto shared = anonymize::shareable(run, anonymize::SharedData::Simulated);
+  if (!shared) return fail(refusal_to_share(shared.error()));
+  return script::to_text(script::record(shared->timeline));
 }
 
 struct WebPage {
@@ -348,7 +358,7 @@ void MainWindow::add_export_commands() {
 
 void MainWindow::copy_run() {
   if (session_->is_busy()) return;
-  const Result<std::string> saved = session_->saved_text();
+  const Result<std::string> saved = text_to_share(*session_);
   if (!saved) return notices_->complain(saved.error());
   const std::string& text = *saved;
   QApplication::clipboard()->setText(q(text));

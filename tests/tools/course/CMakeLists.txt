@@ -1,4 +1,4 @@
-orrery_test(course SOURCES authoring/author_test.cc authoring/starter_test.cc course_test.cc ../real_etcd/anonymize/anonymize_test.cc every_feature_test.cc ../real_etcd/importer/importer_test.cc lab_test.cc
+orrery_test(course SOURCES authoring/author_test.cc authoring/starter_test.cc course_test.cc ../../debugger/anonymize/anonymize_test.cc every_feature_test.cc ../real_etcd/importer/importer_test.cc lab_test.cc
   gradebook/gradebook_test.cc scoring_test.cc questions_test.cc revealed_test.cc ../../debugger/session/session_test.cc ../../debugger/session/shared_page_test.cc sweep_test.cc
   ../real_etcd/robustness/report_test.cc lab_text_test.cc missing_rule_test.cc tracks_test.cc gradebook/class_report_test.cc
   lab_goals_test.cc teaching_test.cc raft_grader/traffic_budget_test.cc trials_test.cc goal_text_test.cc

@@ -1,4 +1,5 @@
 // Implements `orrery share`, which exports a run as a self-contained HTML page.
+#include "anonymize/shareable_run.h"
 #include "base/strings/shell_quote.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -7,7 +8,6 @@
 #include "cli/trust.h"
 #include "platform/destination.h"
 #include "platform/files.h"
-#include "real_etcd/anonymize/shareable_run.h"
 #include "session/file_session.h"
 #include "session/shared_page.h"
 #include "session/web_app_file.h"

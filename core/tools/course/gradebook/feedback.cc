@@ -7,6 +7,7 @@
 #include "base/strings/markup.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
@@ -62,7 +63,9 @@ class Moments {
     if (step == 0) return {};
     const std::string name = text("part-{}-step-{}", part + 1, step);
     if (shown_.contains(name)) return text(" <a href=\"#{}\">See it above</a>", name);
-    const auto run = run_to(part, record_.attempt(part, attempt), step);
+    const auto typed = run_to(part, record_.attempt(part, attempt), step);
+    if (!typed) return {};
+    const auto run = script::with_hidden_passwords(*typed);
     if (!run) return {};
     // The first run gets the plain ID, which is the one that Orrery looks for in a page.
     const std::string id = shown_.empty() ? "orrery-run" : text("orrery-run-{}", shown_.size() + 1);

@@ -93,6 +93,14 @@ Result<sim::Timeline> replayed_with(StandIns& stand_ins, const SavedRun& run,
 
 }  // namespace
 
+bool has_plaintext_passwords(const sim::Timeline& timeline) {
+  StandIns stand_ins;
+  for (const sim::Branch& branch : timeline.branches()) {
+    for (const sim::CommandMark& command : branch.commands) (void)stand_ins.in_line(command.line);
+  }
+  return !stand_ins.empty();
+}
+
 Result<sim::Timeline> with_hidden_passwords(const sim::Timeline& timeline) {
   StandIns stand_ins;
   bool has_foreign_hashes = false;

@@ -10,6 +10,8 @@
 
 namespace orrery::script {
 
+// Whether a command of any branch has one.
+bool has_plaintext_passwords(const sim::Timeline& timeline);
 // The current branch, with the cursor where it was; the timeline itself if it has no plaintext password.
 // Errors: the run also has a loaded disk or a real peer's messages, whose hashes need the true passwords.
 Result<sim::Timeline> with_hidden_passwords(const sim::Timeline& timeline);

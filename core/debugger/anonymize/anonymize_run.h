@@ -3,8 +3,8 @@
 // the result is always the same scenario.
 #pragma once
 
+#include "anonymize/pseudonyms.h"
 #include "base/result.h"
-#include "real_etcd/anonymize/pseudonyms.h"
 #include "sim/timeline.h"
 
 namespace orrery::anonymize {

@@ -6,9 +6,9 @@
 #include <optional>
 #include <string>
 
+#include "anonymize/leak_check.h"
+#include "anonymize/pseudonyms.h"
 #include "base/result.h"
-#include "real_etcd/anonymize/leak_check.h"
-#include "real_etcd/anonymize/pseudonyms.h"
 #include "sim/timeline.h"
 
 namespace orrery::anonymize {

@@ -7,12 +7,12 @@
 #include <string_view>
 #include <vector>
 
+#include "anonymize/pseudonyms.h"
 #include "base/blob.h"
 #include "base/containers/tagged_union.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
-#include "real_etcd/anonymize/pseudonyms.h"
 
 namespace orrery::anonymize {
 

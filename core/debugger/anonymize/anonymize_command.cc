@@ -1,12 +1,12 @@
-#include "real_etcd/anonymize/anonymize_command.h"
+#include "anonymize/anonymize_command.h"
 
 #include <cctype>
 #include <optional>
 #include <utility>
 
+#include "anonymize/message_fields.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "real_etcd/anonymize/message_fields.h"
 #include "script/console/client_submission.h"
 #include "script/console/password_hashing.h"
 #include "script/console/syntax/command_table.h"

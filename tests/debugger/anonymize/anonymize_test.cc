@@ -7,11 +7,11 @@
 
 #include <gtest/gtest.h>
 
+#include "anonymize/anonymize_run.h"
+#include "anonymize/leak_check.h"
+#include "anonymize/pseudonyms.h"
 #include "base/text.h"
 #include "explain/narration/branch_summary.h"
-#include "real_etcd/anonymize/anonymize_run.h"
-#include "real_etcd/anonymize/leak_check.h"
-#include "real_etcd/anonymize/pseudonyms.h"
 #include "script/console/runs/run_file.h"
 #include "session/shared_page.h"
 #include "tests/tools/course/played.h"

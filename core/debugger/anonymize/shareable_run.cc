@@ -1,8 +1,8 @@
-#include "real_etcd/anonymize/shareable_run.h"
+#include "anonymize/shareable_run.h"
 
 #include <utility>
 
-#include "real_etcd/anonymize/anonymize_run.h"
+#include "anonymize/anonymize_run.h"
 #include "script/console/runs/hidden_passwords.h"
 
 namespace orrery::anonymize {

@@ -1,4 +1,4 @@
-#include "real_etcd/anonymize/leak_check.h"
+#include "anonymize/leak_check.h"
 
 #include <algorithm>
 #include <cctype>

@@ -1,16 +1,16 @@
-#include "real_etcd/anonymize/anonymize_disk.h"
+#include "anonymize/anonymize_disk.h"
 
 #include <algorithm>
 #include <ranges>
 #include <string>
 
+#include "anonymize/message_fields.h"
 #include "backend/inspect.h"
 #include "base/text.h"
 #include "datadir/dump.h"
 #include "datadir/entry_payload.h"
 #include "datadir/v2_content.h"
 #include "proto/codec.h"
-#include "real_etcd/anonymize/message_fields.h"
 #include "wal/record.h"
 
 namespace orrery::anonymize {

@@ -1,4 +1,4 @@
-#include "real_etcd/anonymize/pseudonyms.h"
+#include "anonymize/pseudonyms.h"
 
 #include <algorithm>
 #include <span>

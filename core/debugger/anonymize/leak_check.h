@@ -7,8 +7,8 @@
 
 #include <string_view>
 
+#include "anonymize/pseudonyms.h"
 #include "base/result.h"
-#include "real_etcd/anonymize/pseudonyms.h"
 
 namespace orrery::anonymize {
 

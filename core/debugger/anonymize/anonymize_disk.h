@@ -5,9 +5,9 @@
 //            guaranteed.
 #pragma once
 
+#include "anonymize/pseudonyms.h"
 #include "base/result.h"
 #include "disk/disk.h"
-#include "real_etcd/anonymize/pseudonyms.h"
 #include "server/simulator/packet.h"
 
 namespace orrery::anonymize {

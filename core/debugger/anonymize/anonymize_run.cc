@@ -1,13 +1,13 @@
-#include "real_etcd/anonymize/anonymize_run.h"
+#include "anonymize/anonymize_run.h"
 
 #include <string>
 #include <utility>
 
+#include "anonymize/anonymize_command.h"
+#include "anonymize/anonymize_disk.h"
+#include "anonymize/message_fields.h"
 #include "auth/certificate_user.h"
 #include "base/text.h"
-#include "real_etcd/anonymize/anonymize_command.h"
-#include "real_etcd/anonymize/anonymize_disk.h"
-#include "real_etcd/anonymize/message_fields.h"
 #include "script/console/client_submission.h"
 #include "script/console/runs/run_file.h"
 

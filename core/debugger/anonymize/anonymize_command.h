@@ -4,8 +4,8 @@
 
 #include <string>
 
+#include "anonymize/pseudonyms.h"
 #include "base/result.h"
-#include "real_etcd/anonymize/pseudonyms.h"
 
 namespace orrery::anonymize {
 

@@ -26,6 +26,7 @@
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
+#include "script/console/show/program_tracer.h"
 #include "script/language/text/duration.h"
 #include "session/script_player.h"
 
@@ -223,7 +224,7 @@ Json stand(PageSession& session, const Json&) {
 
 // A run that was opened before its program was installed can now show the program's lines.
 Json installed(PageSession& session, const Json&) {
-  session.session().interpreter().tracer().forget_refusal();
+  session.interpreter().tracer().forget_refusal();
   return stand_json(session);
 }
 

@@ -39,7 +39,7 @@ void remove_data_directories(const std::string& folder) {
 }
 
 // One line for each request, watch and final state, so that `diff` can compare two such files.
-Result<void> write_responses(const std::string& folder, const Observations& all) {
+Result<void> write_responses(const std::string& folder, const real_etcd::Observations& all) {
   std::string table;
   for (const auto& [label, lines] : all) table += text("{}\t{}\n", label, joined(lines, "\t"));
   return platform::write_file(folder + "/responses.tsv", table,
@@ -47,28 +47,29 @@ Result<void> write_responses(const std::string& folder, const Observations& all)
 }
 
 // etcd preallocates 128 MB of WAL per member, so only the first run with each verdict keeps its data directories.
-void run_series(RunSeries& series, const std::vector<ConfirmPlan>& plans,
-                const std::vector<PortRange>& ports, const ConfirmOptions& options,
+void run_series(real_etcd::RunSeries& series, const std::vector<real_etcd::ConfirmPlan>& plans,
+                const std::vector<real_etcd::PortRange>& ports, const ConfirmOptions& options,
                 const std::string& folder) {
-  series.runs.assign(options.runs, {.verdict = RunResult::Verdict::None, .reason = "not started"});
+  series.runs.assign(options.runs,
+                     {.verdict = real_etcd::RunResult::Verdict::None, .reason = "not started"});
   std::atomic<std::uint32_t> next = 0;
   std::mutex mutex;
-  std::set<RunResult::Verdict> kept;
+  std::set<real_etcd::RunResult::Verdict> kept;
   const auto work = [&](std::size_t job) {
     for (std::uint32_t i = next++; i < options.runs && !platform::Interrupt::came(); i = next++) {
       const std::string place = text("{}/{}/run-{}", folder, series.role, i + 1);
       const auto made = platform::make_folder(place);
-      const RunResult result =
-          made ? run_on_real_etcd(plans[job], series.commands, place, ports[job])
-               : RunResult{.reason = made.error().detail};
+      const real_etcd::RunResult result =
+          made ? real_etcd::run_on_real_etcd(plans[job], series.commands, place, ports[job])
+               : real_etcd::RunResult{.reason = made.error().detail};
       const std::scoped_lock lock(mutex);
       series.runs[i] = result;
       if (const auto written = write_responses(place, result.seen); made && !written) {
         err(text("orrery: warning: {}\n", written.error().detail));
       }
       if (!kept.insert(result.verdict).second) remove_data_directories(place);
-      if (result.verdict == RunResult::Verdict::Unmapped) next = options.runs;
-      err(text("{} run {}: {}\n", series.version, i + 1, result_text(result)));
+      if (result.verdict == real_etcd::RunResult::Verdict::Unmapped) next = options.runs;
+      err(text("{} run {}: {}\n", series.version, i + 1, real_etcd::result_text(result)));
       for (const std::string& failure : result.failures) err(text("  {}\n", failure));
     }
   };
@@ -81,23 +82,25 @@ std::uint32_t job_count(const ConfirmOptions& options) {
   return std::max(1U, std::min(options.jobs, options.runs));
 }
 
-int oldest_minor_in(const std::vector<RunSeries>& all) {
-  int oldest = kFirstModuleMinor;
-  for (const RunSeries& series : all) {
-    for (const MemberCommand& one : series.commands)
-      oldest = std::min(oldest, minor_of(one.version));
+int oldest_minor_in(const std::vector<real_etcd::RunSeries>& all) {
+  int oldest = real_etcd::kFirstModuleMinor;
+  for (const real_etcd::RunSeries& series : all) {
+    for (const real_etcd::MemberCommand& one : series.commands)
+      oldest = std::min(oldest, real_etcd::minor_of(one.version));
   }
   return oldest;
 }
 
 // Makes a plan for each worker. Copies of one plan would share Blobs, whose reference counts are not atomic.
 // `first` was made before the binaries were known, so it may rely on calls that they lack.
-Result<std::vector<ConfirmPlan>> plans_for_workers(const script::Script& script, ConfirmPlan first,
-                                                   int oldest_minor, std::uint32_t jobs) {
-  std::vector<ConfirmPlan> plans;
-  if (oldest_minor == kFirstModuleMinor) plans.push_back(std::move(first));
+Result<std::vector<real_etcd::ConfirmPlan>> plans_for_workers(const script::Script& script,
+                                                              real_etcd::ConfirmPlan first,
+                                                              int oldest_minor,
+                                                              std::uint32_t jobs) {
+  std::vector<real_etcd::ConfirmPlan> plans;
+  if (oldest_minor == real_etcd::kFirstModuleMinor) plans.push_back(std::move(first));
   while (plans.size() < jobs) {
-    auto plan = plan_of(script, oldest_minor);
+    auto plan = real_etcd::plan_of(script, oldest_minor);
     if (!plan) return fail(plan.error());
     plans.push_back(std::move(*plan));
   }
@@ -115,44 +118,48 @@ Result<std::string> report_folder(const std::string& requested_path) {
 }
 
 // A release is not fetched yet, so that the user learns of a wrong path at once.
-Result<EtcdBinary> named_binary(const std::string& name, const std::string& scratch) {
-  if (is_release_name(name)) return EtcdBinary{.path = {}, .version = name.substr(1)};
-  return find_etcd(name, scratch);
+Result<real_etcd::EtcdBinary> named_binary(const std::string& name, const std::string& scratch) {
+  if (real_etcd::is_release_name(name))
+    return real_etcd::EtcdBinary{.path = {}, .version = name.substr(1)};
+  return real_etcd::find_etcd(name, scratch);
 }
 
 // That of --etcd, and then that of --fixed if there is one.
-Result<std::vector<BinaryChoice>> binary_choices(const ConfirmOptions& options,
-                                                 const ConfirmPlan& plan,
-                                                 const std::string& scratch) {
-  std::vector<EtcdBinary> others;
+Result<std::vector<real_etcd::BinaryChoice>> binary_choices(const ConfirmOptions& options,
+                                                            const real_etcd::ConfirmPlan& plan,
+                                                            const std::string& scratch) {
+  std::vector<real_etcd::EtcdBinary> others;
   for (const std::string& name : options.with) {
     auto etcd = named_binary(name, scratch);
     if (!etcd) return fail(etcd.error());
     others.push_back(std::move(*etcd));
   }
-  std::vector<BinaryChoice> all;
+  std::vector<real_etcd::BinaryChoice> all;
   for (const std::string& name : {options.etcd, options.fixed}) {
     if (name.empty() && !all.empty()) continue;
     const auto etcd = named_binary(name, scratch);
     if (!etcd) return fail(etcd.error());
     // The control of a mixed cluster replaces the members that ran --etcd, whatever its own minor version is.
     const bool replaces = plan.is_mixed && !all.empty();
-    const int minor = replaces ? all.front().stands_for : tested_minor(plan.starts, *etcd);
+    const int minor =
+        replaces ? all.front().stands_for : real_etcd::tested_minor(plan.starts, *etcd);
     all.push_back({.tested = *etcd, .stands_for = minor, .others = others});
   }
   return all;
 }
 
 // A build takes minutes and a download uses the network, so the user learns of all of them before the first.
-void announce_uncached(const ConfirmPlan& plan, const std::vector<BinaryChoice>& choices) {
+void announce_uncached(const real_etcd::ConfirmPlan& plan,
+                       const std::vector<real_etcd::BinaryChoice>& choices) {
   std::set<std::string> programs;
-  for (const BinaryChoice& choice : choices) {
-    for (std::string& one : uncached_programs(plan.starts, choice)) programs.insert(std::move(one));
+  for (const real_etcd::BinaryChoice& choice : choices) {
+    for (std::string& one : real_etcd::uncached_programs(plan.starts, choice))
+      programs.insert(std::move(one));
   }
   std::vector<std::string> downloads;
   std::vector<std::string> builds;
   for (const std::string& one : programs) {
-    (minor_of(one) < kFirstModuleMinor ? downloads : builds).push_back(one);
+    (real_etcd::minor_of(one) < real_etcd::kFirstModuleMinor ? downloads : builds).push_back(one);
   }
   if (!downloads.empty()) {
     err(text("orrery: to download from conda-forge before the first run: {}\n",
@@ -165,35 +172,37 @@ void announce_uncached(const ConfirmPlan& plan, const std::vector<BinaryChoice>&
 }
 
 // With --exact=false, the etcd under test replaces any patch release of its minor version.
-void announce_replaced_releases(const ConfirmPlan& plan, const EtcdBinary& tested,
-                                const std::vector<MemberCommand>& commands) {
-  for (const real::Step& step : plan.steps) {
-    const auto* start = get_if<real::StartMember>(&step.what);
+void announce_replaced_releases(const real_etcd::ConfirmPlan& plan,
+                                const real_etcd::EtcdBinary& tested,
+                                const std::vector<real_etcd::MemberCommand>& commands) {
+  for (const real_etcd::real::Step& step : plan.steps) {
+    const auto* start = get_if<real_etcd::real::StartMember>(&step.what);
     if (start == nullptr || commands.at(start->start).argv.front() != tested.path) continue;
-    const std::string named = version_of(plan.starts.at(start->start));
+    const std::string named = real_etcd::version_of(plan.starts.at(start->start));
     if (named == tested.version || step.text.find(named) == std::string::npos) continue;
     err(text("orrery: line {} runs {}, the etcd under test; remove --exact=false to run {}\n",
              step.line, tested.version, named));
   }
 }
 
-Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const ConfirmPlan& plan,
-                                         const std::string& scratch) {
+Result<std::vector<real_etcd::RunSeries>> series_of(const ConfirmOptions& options,
+                                                    const real_etcd::ConfirmPlan& plan,
+                                                    const std::string& scratch) {
   auto choices = binary_choices(options, plan, scratch);
   if (!choices) return fail(choices.error());
   announce_uncached(plan, *choices);
-  std::vector<RunSeries> all;
-  for (BinaryChoice& choice : *choices) {
+  std::vector<real_etcd::RunSeries> all;
+  for (real_etcd::BinaryChoice& choice : *choices) {
     if (choice.tested.path.empty()) {
-      auto etcd = find_etcd("v" + choice.tested.version, scratch);
+      auto etcd = real_etcd::find_etcd("v" + choice.tested.version, scratch);
       if (!etcd) return fail(etcd.error());
       choice.tested = std::move(*etcd);
     }
-    const auto commands = member_commands(plan.starts, choice, scratch);
+    const auto commands = real_etcd::member_commands(plan.starts, choice, scratch);
     if (!commands) return fail(commands.error());
     announce_replaced_releases(plan, choice.tested, *commands);
     all.push_back({.role = all.empty() ? "etcd" : "fixed",
-                   .version = series_name(plan, choice.tested.version, *commands),
+                   .version = real_etcd::series_name(plan, choice.tested.version, *commands),
                    .commands = *commands});
   }
   return all;
@@ -233,10 +242,10 @@ Result<ConfirmOptions> with_museum_defaults(ConfirmOptions options) {
 }
 
 // Returns the exit status.
-int conclude(const ConfirmOptions& options, const ConfirmPlan& plan,
-             const std::vector<RunSeries>& all, const std::string& go_test) {
+int conclude(const ConfirmOptions& options, const real_etcd::ConfirmPlan& plan,
+             const std::vector<real_etcd::RunSeries>& all, const std::string& go_test) {
   if (platform::Interrupt::came()) return could_not_check("interrupted");
-  const int status = conclusion_of(plan, all).status;
+  const int status = real_etcd::conclusion_of(plan, all).status;
   if (options.go_test.empty()) return status;
   if (status != kHolds) {
     err(text("orrery: {} was not written, because the bug is not confirmed\n", options.go_test));
@@ -252,7 +261,7 @@ int conclude(const ConfirmOptions& options, const ConfirmPlan& plan,
 }
 
 // The test is made before the first run, so that a script that cannot be exported is refused at once.
-Result<std::string> go_test_for(const ConfirmOptions& options, const ConfirmPlan& plan) {
+Result<std::string> go_test_for(const ConfirmOptions& options, const real_etcd::ConfirmPlan& plan) {
   if (options.go_test.empty()) return std::string();
   if (!options.go_test.ends_with("_test.go")) {
     return fail(
@@ -261,17 +270,17 @@ Result<std::string> go_test_for(const ConfirmOptions& options, const ConfirmPlan
   }
   const auto writable = platform::check_destination(options.go_test, {options.file});
   if (!writable) return fail(writable.error());
-  return go_test_of(plan, options.file, options.go_test);
+  return real_etcd::go_test_of(plan, options.file, options.go_test);
 }
 
 int confirm_script(const ConfirmOptions& options) {
   const auto script = course::script_in(options.file);
   if (!script) return stopped(script.error());
-  auto first = plan_of(*script);
+  auto first = real_etcd::plan_of(*script);
   if (!first) return status_of_error(first.error());
   const auto go_test = go_test_for(options, *first);
   if (!go_test) return stopped(go_test.error());
-  const auto ports = port_ranges_for(options.ports, job_count(options), first->members);
+  const auto ports = real_etcd::port_ranges_for(options.ports, job_count(options), first->members);
   if (!ports) return stopped(ports.error());
   const platform::DeferredHangup hangup;
   const platform::Interrupt interrupt;
@@ -285,28 +294,28 @@ int confirm_script(const ConfirmOptions& options) {
   const auto plans =
       plans_for_workers(*script, std::move(*first), oldest_minor_in(*all), job_count(options));
   if (!plans) return status_of_error(plans.error());
-  const ConfirmPlan& plan = plans->front();
+  const real_etcd::ConfirmPlan& plan = plans->front();
   if (const auto saved = write_responses(*folder, plan.model); !saved)
     return stopped(saved.error());
-  if (const std::vector<std::string> names = ignored_etcd_variables(); !names.empty()) {
+  if (const std::vector<std::string> names = real_etcd::ignored_etcd_variables(); !names.empty()) {
     err(text("orrery: the members do not get {}; put etcd's flags on the script's `cluster` line\n",
              joined(names, ", ")));
   }
   // gRPC shuts down with its last channel and logs errors if it is restarted at once. This one never connects.
   const net::GrpcClient keeps_grpc_running("127.0.0.1:0");
-  for (RunSeries& series : *all) {
+  for (real_etcd::RunSeries& series : *all) {
     run_series(series, *plans, *ports, options, *folder);
-    const auto refused =
-        std::ranges::find(series.runs, RunResult::Verdict::Unmapped, &RunResult::verdict);
+    const auto refused = std::ranges::find(series.runs, real_etcd::RunResult::Verdict::Unmapped,
+                                           &real_etcd::RunResult::verdict);
     if (refused != series.runs.end()) {
       return could_not_check(
           text("{} on etcd {}: {}", options.file, series.version, refused->reason));
     }
   }
-  out(summary_text(plan, *all));
+  out(real_etcd::summary_text(plan, *all));
   if (!options.report.empty()) {
-    const auto written =
-        platform::write_file(*folder + "/summary.md", summary_markdown(*script, plan, *all));
+    const auto written = platform::write_file(*folder + "/summary.md",
+                                              real_etcd::summary_markdown(*script, plan, *all));
     if (!written) return stopped(written.error());
   }
   return conclude(options, plan, *all, *go_test);

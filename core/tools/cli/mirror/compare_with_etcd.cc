@@ -36,7 +36,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 using net::Lines;
-using Kind = MirrorKind;
+using Kind = real_etcd::MirrorKind;
 
 constexpr Nanos kLongestWait = seconds(60);
 constexpr Nanos kEventTimeout = seconds(3);
@@ -51,8 +51,10 @@ script::Command in_foreground(script::Command command) {
 }
 
 bool starts_countdown(const rpc::Request& request) {
-  return nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request) != nullptr ||
-         nested_message<rpc::LeaseRequest, rpc::LeaseKeepAliveRequest>(&request) != nullptr;
+  return real_etcd::nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request) !=
+             nullptr ||
+         real_etcd::nested_message<rpc::LeaseRequest, rpc::LeaseKeepAliveRequest>(&request) !=
+             nullptr;
 }
 
 // A watch that exists both in the simulator and on the real cluster.
@@ -75,7 +77,7 @@ void add_received(Lines& to, const Lines& lines) {
 
 class Mirror {
  public:
-  Mirror(const MirrorOptions& options, MirroredCluster cluster)
+  Mirror(const MirrorOptions& options, real_etcd::MirroredCluster cluster)
       : options_(options), cluster_(std::move(cluster)) {}
 
   int play(const std::vector<script::Command>& commands) {
@@ -94,7 +96,7 @@ class Mirror {
 
   void perform(const script::Command& command) {
     line_ = command.place.line;
-    switch (kind_of(command.body)) {
+    switch (real_etcd::kind_of(command.body)) {
       case Kind::Call:
       case Kind::Watch: return send(command);
       case Kind::Cancel: return cancel(command);
@@ -219,7 +221,7 @@ class Mirror {
       const Lines there = cluster_.ask(call.via == 0 ? 1 : call.via, call.login, call.request,
                                        is_good ? &call.answer->response : nullptr);
       compare(line_, text("{}: {}", recorded.program, method->path),
-              model_lines(call.request, call.answer), there);
+              real_etcd::model_lines(call.request, call.answer), there);
       align_clocks_after(call);
     }
   }
@@ -232,7 +234,8 @@ class Mirror {
     if (has_stopped_) return;
     const auto submit = script::submission_of(in_foreground(command).body, world());
     if (!submit) return stop(submit.error().detail);
-    kind_of(command.body) == Kind::Call ? call(command, *submit) : watch(command, *submit);
+    real_etcd::kind_of(command.body) == Kind::Call ? call(command, *submit)
+                                                   : watch(command, *submit);
   }
 
   void call(const script::Command& command, const sim::Submit& submit) {
@@ -262,8 +265,8 @@ class Mirror {
       const bool is_good = answer && !answer->error;
       const Lines there =
           cluster_.ask(via, begin.login, begin.request, is_good ? &answer->response : nullptr);
-      compare(command.place.line, script::to_text(command.body), model_lines(done.request, answer),
-              there);
+      compare(command.place.line, script::to_text(command.body),
+              real_etcd::model_lines(done.request, answer), there);
     };
     if (!begin.each) return compare_one(begin.via != 0 ? begin.via : 1, done.answer);
     for (const client::CallPart& part : done.parts) compare_one(part.via, part.answer);
@@ -356,7 +359,7 @@ class Mirror {
   }
 
   const MirrorOptions& options_;
-  MirroredCluster cluster_;
+  real_etcd::MirroredCluster cluster_;
   script::Interpreter model_;
   bool is_made_ = false;  // the script has created its cluster
   bool has_stopped_ = false;
@@ -411,16 +414,16 @@ Result<void> check_empty(MirroredCluster& cluster, const MirrorOptions& options)
 int mirror_script(const MirrorOptions& options) {
   const auto script = course::script_in(options.file);
   if (!script) return stopped(script.error());
-  const auto commands = unrolled_commands(*script);
+  const auto commands = real_etcd::unrolled_commands(*script);
   if (!commands) return stopped(commands.error());
-  if (const script::Command* command = first_unmapped(*commands)) {
+  if (const script::Command* command = real_etcd::first_unmapped(*commands)) {
     err(
         text("orrery: could not check: {}:{}: `{}` cannot be run on a live cluster, so nothing was "
              "sent. To inject faults into real etcd, use `orrery confirm`\n",
              options.file, command->place.line, script::to_text(command->body)));
     return kInconclusive;
   }
-  auto cluster = MirroredCluster::reach(options.endpoints, login_of(options.user));
+  auto cluster = real_etcd::MirroredCluster::reach(options.endpoints, login_of(options.user));
   if (!cluster) return stopped(cluster.error());
   if (const auto empty = check_empty(*cluster, options); !empty) return stopped(empty.error());
   return Mirror(options, std::move(*cluster)).play(*commands);

@@ -7,7 +7,7 @@
 
 #include "real_etcd/confirm/processes.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 constexpr Nanos kFollowLimit = seconds(10);
@@ -102,4 +102,4 @@ void ClusterPacer::move_leader(std::uint32_t from, const rpc::StatusResponse& ta
   members_.at(from)->set_paused(false);
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

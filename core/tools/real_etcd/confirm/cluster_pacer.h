@@ -12,7 +12,7 @@
 #include "real_etcd/confirm/plan.h"
 #include "real_etcd/confirm/real_terms.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 class ClusterPacer {
  public:
@@ -40,4 +40,4 @@ class ClusterPacer {
   bool has_fallen_behind_ = false;
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

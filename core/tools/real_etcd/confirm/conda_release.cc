@@ -14,7 +14,7 @@
 #include "platform/user_directories.h"
 #include "real_etcd/confirm/processes.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // Returns an empty string if there is none.
@@ -82,4 +82,4 @@ Result<void> install_from_conda(const std::string& release, const std::string& f
   return platform::failed("write", folder);
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -6,10 +6,10 @@
 
 #include "base/result.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // Creates `folder` with the programs etcd and etcdctl of `release` ("v3.4.7"), or else leaves nothing behind.
 // Errors: Unavailable, if there is no client or no such build, with the binary that the user can give instead.
 Result<void> install_from_conda(const std::string& release, const std::string& folder);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -17,7 +17,7 @@
 #include "real_etcd/confirm/processes.h"
 #include "server/startup/server_flags.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 constexpr std::string_view kServerModule = "go.etcd.io/etcd/server/v3";
@@ -222,4 +222,4 @@ Result<std::string> accepted_flag(const EtcdBinary& etcd, const std::string& fla
       text("etcd {} does not support the flag {}, which this script needs", etcd.version, flag));
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -7,7 +7,7 @@
 
 #include "base/result.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 struct EtcdBinary {
   std::string path;
@@ -34,4 +34,4 @@ bool needs_etcdutl_build(const EtcdBinary& etcd);
 Result<std::string> accepted_flag(const EtcdBinary& etcd, const std::string& flag,
                                   const std::string& scratch);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

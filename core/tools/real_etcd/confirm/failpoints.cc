@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "platform/files.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 using server::LaneKind;
@@ -170,4 +170,4 @@ std::string failpoints_checksum() {
   return std::to_string(static_cast<std::uint32_t>(std::hash<std::string>()(all)));
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

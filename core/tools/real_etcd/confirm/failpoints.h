@@ -15,7 +15,7 @@
 #include "base/result.h"
 #include "server/simulator/lane.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // A place where a real goroutine can be held, and the phase of the model's lane that follows that place.
 struct HoldFailpoint {
@@ -32,4 +32,4 @@ Result<std::vector<std::string>> add_failpoints(const std::string& module_folder
 // Changes whenever the edits do, so that a cached build with other edits is not used.
 std::string failpoints_checksum();
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 struct GoTerm {
@@ -153,4 +153,4 @@ Result<std::string> go_condition(const script::Expression& condition) {
   return fail(Errc::Unsupported, text("Orrery cannot write {} in Go", writer.unknown()));
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

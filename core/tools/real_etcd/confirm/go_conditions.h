@@ -6,9 +6,9 @@
 #include "base/result.h"
 #include "script/language/expression/expression.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // Errors: Unsupported, naming the first term that the test cannot evaluate.
 Result<std::string> go_condition(const script::Expression& condition);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

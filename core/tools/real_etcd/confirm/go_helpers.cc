@@ -11,7 +11,7 @@
 #include "go_test_cluster.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 struct GoImport {
@@ -156,4 +156,4 @@ std::string go_file_with(const std::string& test, const std::string& name) {
   return out + ")\n\n" + test + with_go_names(helpers, name);
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -3,10 +3,10 @@
 
 #include <string>
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // `test` is the test function, and `name` its name without "Test". Helpers are named after it, so that several
 // exported tests can share etcd's package.
 std::string go_file_with(const std::string& test, const std::string& name);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

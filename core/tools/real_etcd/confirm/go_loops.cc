@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // Stands for the turn's number. Go code has it only as an escape.
@@ -59,4 +59,4 @@ std::string go_loop_of(const std::vector<std::string>& turns) {
   return text("\tfor i := 1; i <= {}; i++ {{\n{}\t}}\n", turns.size(), body);
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

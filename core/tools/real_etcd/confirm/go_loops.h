@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // Each turn is lines of Go. Returns a `for` loop if there are at least three turns and they differ only in the turn's
 // number, and otherwise one turn after another.
 std::string go_loop_of(const std::vector<std::string>& turns);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

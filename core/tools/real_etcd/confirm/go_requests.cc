@@ -8,7 +8,7 @@
 #include "real_etcd/mirror/nested_message.h"
 #include "server/membership/membership.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 template <class Enum, std::size_t kSize>
@@ -301,4 +301,4 @@ std::string go_watch_arguments(const rpc::WatchCreateRequest& request) {
   return out.all();
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

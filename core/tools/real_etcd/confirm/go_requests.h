@@ -8,7 +8,7 @@
 #include "base/result.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // Real etcd chooses other IDs than the model, so the test keeps them in maps under these names.
 struct GoIdNames {
@@ -23,4 +23,4 @@ Result<std::string> go_call(const std::string& client, const rpc::Request& reque
 // Returns the key and the options of Watch().
 std::string go_watch_arguments(const rpc::WatchCreateRequest& request);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -17,7 +17,7 @@
 #include "real_etcd/confirm/go_requests.h"
 #include "real_etcd/mirror/nested_message.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 tl::unexpected<Error> beyond_framework(std::string_view what) {
@@ -416,4 +416,4 @@ Result<std::string> go_test_of(const ConfirmPlan& plan, const std::string& scrip
       name);
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -9,11 +9,11 @@
 #include "base/result.h"
 #include "real_etcd/confirm/plan.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // The test is named after `go_file`: lost_delete_test.go has TestLostDelete.
 // Errors: Unsupported, naming the first line that etcd's framework cannot perform or check.
 Result<std::string> go_test_of(const ConfirmPlan& plan, const std::string& script_file,
                                const std::string& go_file);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -6,7 +6,7 @@
 #include "base/big_endian.h"
 #include "base/seeded_random.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // A falling latency must not let later bytes overtake earlier ones.
 void LinkShaper::push_in_order(std::string bytes, Moment due) {
@@ -59,4 +59,4 @@ std::string LinkShaper::take_due(Moment now) {
   return out;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

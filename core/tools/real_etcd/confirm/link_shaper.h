@@ -12,7 +12,7 @@
 #include "serve/transport/http_text.h"
 #include "sim/fault_kinds.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 class LinkShaper {
  public:
@@ -43,4 +43,4 @@ class LinkShaper {
   Moment newest_due_;
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -7,7 +7,7 @@
 #include "compat/release.h"
 #include "platform/files.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // The key need not be secret, since the members hold only the script's data, and the script has their passwords.
@@ -91,4 +91,4 @@ Result<std::vector<MemberCommand>> member_commands(const std::vector<MemberStart
   return out;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -12,7 +12,7 @@
 #include "compat/version.h"
 #include "real_etcd/confirm/etcd_binary.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // How the script starts a member.
 struct MemberStart {
@@ -52,4 +52,4 @@ Result<std::vector<MemberCommand>> member_commands(const std::vector<MemberStart
                                                    const BinaryChoice& binaries,
                                                    const std::string& scratch);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -10,7 +10,7 @@
 #include "platform/files.h"
 #include "real_etcd/confirm/real_member.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 using RealFaultKind = real::InjectFault::Kind;
@@ -184,4 +184,4 @@ Result<void> inject_fault(RealMember& member, const real::InjectFault& fault) {
   return {};
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -10,7 +10,7 @@
 #include "script/language/arguments.h"
 #include "sim/fault_kinds.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 class RealMember;
 
@@ -55,4 +55,4 @@ Result<std::vector<real::InjectFault>> real_faults_of(const sim::MemberFault& fa
                                                       const script::Arguments& arguments);
 Result<void> inject_fault(RealMember& member, const real::InjectFault& fault);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

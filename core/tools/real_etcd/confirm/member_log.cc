@@ -8,7 +8,7 @@
 #include "platform/files.h"
 #include "script/console/show/known_messages.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // etcd logs in JSON since 3.5. Before, a line has its level as a letter, with C for critical.
@@ -66,4 +66,4 @@ bool RealMemberLog::has_line(std::string_view pattern) const {
   });
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // The message with which a process ended by itself, taken from its part of the log. Empty if it left none.
 std::string last_words_in(std::string_view log);
@@ -32,4 +32,4 @@ class RealMemberLog {
   std::vector<std::pair<std::size_t, std::size_t>> disregarded_;
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

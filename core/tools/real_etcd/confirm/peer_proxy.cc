@@ -13,7 +13,7 @@
 #include "serve/transport/http_text.h"
 #include "serve/transport/sockets.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 constexpr int kProxyPollMillis = 100;
@@ -284,4 +284,4 @@ bool PeerProxy::pass(int to, std::string_view bytes, std::string_view head) cons
   return false;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -30,7 +30,7 @@
 #include "server/simulator/packet.h"
 #include "sim/fault_kinds.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 enum class ProxyCut : std::uint8_t { None, Plain, Silent };
 
@@ -116,4 +116,4 @@ class PeerProxy {
 // A blocking connection to this port of 127.0.0.1. It is not open if nothing listens there.
 platform::Descriptor connect_to_loopback(std::uint16_t port);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

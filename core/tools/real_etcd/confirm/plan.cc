@@ -8,7 +8,7 @@
 #include "real_etcd/mirror/mirrorable_commands.h"
 #include "script/console/syntax/command_table.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // A start that names a patch release runs the same release whichever binary is tested, so it keeps its bugs.
@@ -108,4 +108,4 @@ void add_watch_response(net::Lines& to, const rpc::WatchResponse& response) {
   }
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -26,7 +26,7 @@
 #include "serve/client/response_normalization.h"
 #include "sim/client/client.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 namespace real {
 
@@ -168,4 +168,4 @@ std::string lock_label(const std::string& name);
 // Adds a response's events, progress notification or cancellation to a watch's observation.
 void add_watch_response(net::Lines& to, const rpc::WatchResponse& response);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

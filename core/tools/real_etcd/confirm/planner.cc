@@ -14,7 +14,7 @@
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/command_tokens.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 bool is_armed_crash(const script::PlainCommand& command) {
@@ -200,4 +200,4 @@ real::Expect Planner::expected_output(const script::Arguments& arguments) {
   return step;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -12,7 +12,7 @@
 #include "real_etcd/confirm/plan.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // The error for a command that real etcd cannot follow.
 tl::unexpected<Error> unmapped(std::string reason);
@@ -144,4 +144,4 @@ class Planner {
   std::map<std::uint32_t, std::size_t> committed_before_;
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

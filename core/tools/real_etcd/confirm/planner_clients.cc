@@ -13,7 +13,7 @@
 #include "sim/client/etcdctl/command.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // A script may name any address, but real members must dial only each other.
@@ -191,4 +191,4 @@ void Planner::collect_answers() {
   });
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

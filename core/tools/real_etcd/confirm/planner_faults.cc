@@ -7,7 +7,7 @@
 #include "script/language/expression/evaluate.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // Whether the action only decides what happens first, or which single message is lost.
@@ -153,4 +153,4 @@ Result<void> Planner::inject(const sim::MemberFault& fault, const sim::World& be
   return {};
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -4,7 +4,7 @@
 #include "real_etcd/confirm/failpoints.h"
 #include "real_etcd/confirm/planner.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 tl::unexpected<Error> not_between_members() {
@@ -113,4 +113,4 @@ Result<void> Planner::run_lane(const sim::RunLane& run, const sim::World& before
   return {};
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

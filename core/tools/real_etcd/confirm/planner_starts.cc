@@ -11,7 +11,7 @@
 #include "script/console/client_submission.h"
 #include "script/language/expression/evaluate.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // The real release that the flags of `cluster` or `restart` stand for. Without a patch number, it is the one that the
@@ -189,4 +189,4 @@ Result<void> Planner::start_member(std::uint32_t member, bool joins, bool is_for
 template Result<void> Planner::take_start_options(const sim::Join&);
 template Result<void> Planner::take_start_options(const sim::Restart&);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

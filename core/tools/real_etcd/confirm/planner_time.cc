@@ -6,7 +6,7 @@
 #include "server/membership/membership.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // Asking such a member for its status could take until the stall is over, and the next line would miss the stall.
@@ -68,4 +68,4 @@ void Planner::emit_wait(Nanos before, const script::Expression& until) {
   emit(std::move(step));
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -3,7 +3,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 Result<std::vector<PortRange>> port_ranges_for(std::string_view option, std::uint32_t jobs,
                                                std::uint32_t members) {
@@ -32,4 +32,4 @@ Result<std::vector<PortRange>> port_ranges_for(std::string_view option, std::uin
   return out;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -7,7 +7,7 @@
 
 #include "base/result.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // Its client, peer and gofail ports, and that of its peer proxy.
 inline constexpr std::uint32_t kPortsPerMember = 4;
@@ -25,4 +25,4 @@ struct PortRange {
 Result<std::vector<PortRange>> port_ranges_for(std::string_view option, std::uint32_t jobs,
                                                std::uint32_t members);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -20,7 +20,7 @@
 // POSIX has no header that declares it.
 extern "C" char** environ;  // NOLINT(readability-redundant-declaration)
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 bool is_withheld(std::string_view name) {
@@ -118,4 +118,4 @@ bool poll_until(Nanos limit, const std::function<bool()>& condition) {
   return false;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -9,7 +9,7 @@
 #include "base/strong_types.h"
 #include "platform/sandbox/child_process.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 struct Launch {
   std::vector<std::string> argv;
@@ -33,4 +33,4 @@ Nanos steady_time();
 // Polls until the condition holds. Returns false if the time limit passes or the user interrupts.
 bool poll_until(Nanos limit, const std::function<bool()>& condition);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

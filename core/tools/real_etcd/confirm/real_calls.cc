@@ -14,7 +14,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 template <class Request, class Response>
@@ -160,4 +160,4 @@ std::vector<script::Value> RealCalls::client_names() const {
   return out;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

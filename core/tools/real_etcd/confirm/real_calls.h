@@ -15,7 +15,7 @@
 #include "real_etcd/confirm/response_lines.h"
 #include "script/console/show/watch_expressions.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 class RealCalls {
  public:
@@ -67,4 +67,4 @@ class RealCalls {
   std::map<std::string, Sent> sent_;  // by label
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -3,7 +3,7 @@
 #include "real_etcd/confirm/processes.h"
 #include "sim/client/connections/retry.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 using CallReply = RealClient::Reply;
@@ -95,4 +95,4 @@ std::optional<Bytes> RealClient::read() {
   return response;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -13,7 +13,7 @@
 #include "real_etcd/confirm/real_endpoints.h"
 #include "real_etcd/mirror/real_cluster_client.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // It is for one thread. A copy has the same endpoints.
 class RealClient {
@@ -48,4 +48,4 @@ class RealClient {
   std::shared_ptr<net::GrpcClientStream> stream_;
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -10,7 +10,7 @@
 #include "serve/transport/sockets.h"
 #include "sim/client/connections/connection.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // Waiting for a handshake on loopback, and how long the first choice may lag behind another before it is passed over.
@@ -111,4 +111,4 @@ bool RealEndpoints::has_ping_timed_out() {
   return false;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

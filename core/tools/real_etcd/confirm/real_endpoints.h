@@ -12,7 +12,7 @@
 #include "base/strong_types.h"
 #include "real_etcd/confirm/plan.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 struct RealEndpoint {
   std::uint32_t member = 0;
@@ -49,4 +49,4 @@ class RealEndpoints {
   Nanos last_response_;
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -18,7 +18,7 @@
 #include "script/console/show/known_messages.h"
 #include "serve/peer/outgoing_connection.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 Result<RealMember::Port> RealMember::bind_port(std::uint16_t number) {
   Port port{.socket = platform::open_socket(AF_INET, SOCK_STREAM, platform::SocketMode::Blocking)};
@@ -283,4 +283,4 @@ Result<void> RealMember::pass_gate(const std::string& gate) {
   return {};
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

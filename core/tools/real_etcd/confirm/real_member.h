@@ -17,7 +17,7 @@
 #include "real_etcd/confirm/peer_proxy.h"
 #include "real_etcd/confirm/port_range.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 class RealMember {
  public:
@@ -119,4 +119,4 @@ class RealMember {
   bool has_panicked_ = false;
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -21,7 +21,7 @@
 #include "script/language/expression/evaluate.h"
 #include "server/membership/membership.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 using Verdict = RunResult::Verdict;
@@ -721,4 +721,4 @@ std::string verify_setting(const ConfirmPlan& plan) {
   return plan.checks_assertions ? "all" : platform::variable("ETCD_VERIFY");
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -8,7 +8,7 @@
 #include "real_etcd/confirm/plan.h"
 #include "real_etcd/confirm/port_range.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 struct RunResult {
   enum class Verdict : std::uint8_t {
@@ -33,4 +33,4 @@ RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<MemberComm
 // The members' ETCD_VERIFY: the user's, or "all" if the script asks about etcd's assertions. It may be empty.
 std::string verify_setting(const ConfirmPlan& plan);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

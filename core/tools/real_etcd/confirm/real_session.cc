@@ -8,7 +8,7 @@
 #include "sim/client/concurrency/lock_requests.h"
 #include "sim/client/streams/keep_alive.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 namespace {
 
@@ -160,4 +160,4 @@ void RealSession::release() {
   phase_ = Phase::Over;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

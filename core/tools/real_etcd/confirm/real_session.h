@@ -13,7 +13,7 @@
 #include "real_etcd/confirm/plan.h"
 #include "real_etcd/confirm/real_client.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 class RealSession {
  public:
@@ -66,4 +66,4 @@ class RealSession {
 
 using RealSessions = std::map<std::string, RealSession>;  // by name
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

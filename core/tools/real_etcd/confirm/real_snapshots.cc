@@ -9,7 +9,7 @@
 #include "proto/rpc/maintenance_messages.h"
 #include "real_etcd/confirm/processes.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 Result<void> save_real_snapshot(net::GrpcClientStream& stream, const std::string& file) {
   Bytes all;
@@ -43,4 +43,4 @@ Result<void> restore_real_member(RealMember& member, const std::string& name,
               text("the restore failed: {}", lines.empty() ? "it printed nothing" : lines.back()));
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

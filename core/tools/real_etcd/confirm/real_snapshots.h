@@ -8,7 +8,7 @@
 #include "real_etcd/confirm/real_member.h"
 #include "serve/client/grpc_client_stream.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // `stream` is a new call of the Snapshot method.
 Result<void> save_real_snapshot(net::GrpcClientStream& stream, const std::string& file);
@@ -17,4 +17,4 @@ Result<void> save_real_snapshot(net::GrpcClientStream& stream, const std::string
 Result<void> restore_real_member(RealMember& member, const std::string& name,
                                  std::vector<std::string> argv, const std::string& folder);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -12,7 +12,7 @@
 #include "script/language/expression/expression_terms.h"
 #include "script/language/text/command_tokens.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 using script::Value;
@@ -314,4 +314,4 @@ Result<Value> RealTerms::member_term(std::string_view name, std::uint32_t member
   return signed_value(name == "commit" ? status->raft_index : status->raft_applied_index);
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

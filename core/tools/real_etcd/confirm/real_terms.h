@@ -18,7 +18,7 @@
 #include "real_etcd/mirror/real_cluster_client.h"
 #include "script/language/expression/expression.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // The first term in the expression that a client of etcd 3.`minor` cannot evaluate, or "" if there is none.
 std::string hidden_term(const script::Expression& expression, int minor);
@@ -90,4 +90,4 @@ Result<Response> RealTerms::ask(std::uint32_t member, const rpc::Request& reques
   return rpc::decode<Response>(*bytes);
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

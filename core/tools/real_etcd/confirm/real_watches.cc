@@ -5,7 +5,7 @@
 
 #include "proto/codec.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 void RealWatches::open(const client::BeginWatch& begin, RealClient client) {
   const auto shared = watches_.find(begin.shares);
@@ -87,4 +87,4 @@ void RealWatches::dispatch(std::size_t stream, const rpc::WatchResponse& respons
   }
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

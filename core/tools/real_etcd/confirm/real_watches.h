@@ -13,7 +13,7 @@
 #include "real_etcd/confirm/real_client.h"
 #include "sim/client/client.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 class RealWatches {
  public:
@@ -53,4 +53,4 @@ class RealWatches {
   std::map<std::string, Watch> watches_;
 };
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -10,7 +10,7 @@
 #include "serve/transport/grpc_status.h"
 #include "server/membership/membership.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 std::string listed_member_text(const rpc::Member& member, const NumberOfUrl& number_of) {
@@ -65,4 +65,4 @@ std::string token_rejection_line(const std::string& message) {
   return "after a rejected token: " + message;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -13,7 +13,7 @@
 #include "serve/client/response_normalization.h"
 #include "server/simulator/packet.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // Returns the number of the member with this peer URL, or 0.
 using NumberOfUrl = std::function<std::uint32_t(const std::string&)>;
@@ -28,4 +28,4 @@ net::Lines simulated_lines(const rpc::Request& request,
 // The line that follows the response if a member first rejected the token that the client had kept.
 std::string token_rejection_line(const std::string& message);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

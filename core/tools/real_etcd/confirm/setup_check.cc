@@ -9,7 +9,7 @@
 #include "real_etcd/mirror/nested_message.h"
 #include "sim/client/connections/retry.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // Whether the step begins a fault, as opposed to ending one.
@@ -134,4 +134,4 @@ std::string difference_text(const ConfirmPlan& plan, const std::string& label,
               observation_text(plan.model.at(label)));
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

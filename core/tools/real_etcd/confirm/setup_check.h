@@ -12,7 +12,7 @@
 
 #include "real_etcd/confirm/plan.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // Each names the first request of its kind, or is empty.
 struct SetupCheck {
@@ -29,4 +29,4 @@ std::string observation_text(const net::Lines& lines);
 std::string difference_text(const ConfirmPlan& plan, const std::string& label,
                             const net::Lines& seen);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

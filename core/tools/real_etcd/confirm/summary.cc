@@ -14,7 +14,7 @@
 #include "script/console/runs/hidden_passwords.h"
 #include "script/console/show/known_messages.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 std::size_t runs_with(const RunSeries& series, RunResult::Verdict verdict) {
@@ -185,4 +185,4 @@ std::string summary_markdown(const script::Script& script, const ConfirmPlan& pl
   return page + text("### Script\n\n````\n{}````\n", script::with_hidden_passwords(script));
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -6,7 +6,7 @@
 
 #include "real_etcd/confirm/real_run.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // The runs on one binary.
 struct RunSeries {
@@ -33,4 +33,4 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
 std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,
                              const std::vector<RunSeries>& all);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

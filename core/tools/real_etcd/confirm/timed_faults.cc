@@ -9,7 +9,7 @@
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 bool is_timed_or_waiting(const script::Command& command) {
@@ -111,4 +111,4 @@ Result<PlainFaults> with_plain_faults(const std::vector<script::Command>& comman
   return unroller.finish();
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "script/console/syntax/command.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 struct PlainFaults {
   std::vector<script::Command> commands;
@@ -19,4 +19,4 @@ struct PlainFaults {
 // Errors: Unavailable, if the fault of a `when` never fires in the model.
 Result<PlainFaults> with_plain_faults(const std::vector<script::Command>& commands);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

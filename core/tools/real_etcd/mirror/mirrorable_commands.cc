@@ -6,7 +6,7 @@
 #include "script/console/syntax/parser.h"
 #include "script/language/text/command_tokens.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 namespace {
 
@@ -98,4 +98,4 @@ const script::Command* first_unmapped(const std::vector<script::Command>& comman
   return nullptr;
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -7,7 +7,7 @@
 #include "script/console/syntax/command.h"
 #include "script/console/syntax/script.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 enum class MirrorKind : std::uint8_t { Call, Watch, Cancel, OfTheModel, Look, Program, Unmapped };
 
@@ -18,4 +18,4 @@ MirrorKind kind_of(const script::CommandBody& body);
 // The first command that a live cluster cannot follow (a fault or a second `cluster`), or null.
 const script::Command* first_unmapped(const std::vector<script::Command>& commands);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -3,7 +3,7 @@
 
 #include "base/containers/tagged_union.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 // `message` points to an rpc::Request or an rpc::Response. Returns null if it is null or holds another message.
 template <class Service, class Target, class Message>
@@ -12,4 +12,4 @@ auto* nested_message(Message* message) {
   return service == nullptr ? nullptr : get_if<Target>(service);
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

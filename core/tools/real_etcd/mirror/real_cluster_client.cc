@@ -6,7 +6,7 @@
 #include "proto/rpc/rpc.h"
 #include "real_etcd/mirror/nested_message.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 namespace {
 
@@ -261,4 +261,4 @@ Lines model_lines(const rpc::Request& request, const std::optional<server::CallA
   return net::answer_lines(rpc::method_of(request)->path, rpc::encode_response(answer->response));
 }
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

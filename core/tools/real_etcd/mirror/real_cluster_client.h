@@ -22,7 +22,7 @@
 #include "server/simulator/packet.h"
 #include "sim/client/connections/login.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 
 inline constexpr int kGrpcDeadlineExceeded = 4;
 inline constexpr int kGrpcUnavailable = 14;
@@ -114,4 +114,4 @@ class MirroredCluster {
 net::Lines model_lines(const rpc::Request& request,
                        const std::optional<server::CallAnswer>& answer);
 
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -17,7 +17,7 @@
 #include "real_etcd/confirm/summary.h"
 #include "tests/tools/serve/programs.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 // One letter per run: reproduced, not reproduced, or ? for no verdict.
@@ -531,4 +531,4 @@ TEST(RealMember, OutputIsStillLoggedWhileFileWritesFail) {
 }
 
 }  // namespace
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "real_etcd/confirm/link_shaper.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 using Passage = PeerLinks::Passage;
@@ -162,4 +162,4 @@ TEST_F(ProxiedLink, ARequestWithNoSenderHeaderDoesNotReachAnIsolatedMember) {
 }
 
 }  // namespace
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -9,7 +9,7 @@
 #include "real_etcd/confirm/go_test.h"
 #include "script/console/syntax/command_table.h"
 
-namespace orrery::cli {
+namespace orrery::real_etcd {
 namespace {
 
 using ::testing::ElementsAre;
@@ -564,4 +564,4 @@ TEST(Plan, EveryDocumentedFormIsPlannedForExistingMembersOrRefusedAtItsLine) {
 }
 
 }  // namespace
-}  // namespace orrery::cli
+}  // namespace orrery::real_etcd

@@ -77,8 +77,8 @@ std::int64_t time_limit_for(const script::Command& command) {
 std::optional<script::Cluster> cluster_command_of(const std::string& file) {
   const auto contents = platform::read_file(file);
   const auto script = contents ? script::read_script(file, *contents) : fail(contents.error());
-  const auto all = script ? cli::unrolled_commands(*script) : fail(script.error());
-  if (!all || cli::first_unmapped(*all) != nullptr) return std::nullopt;
+  const auto all = script ? real_etcd::unrolled_commands(*script) : fail(script.error());
+  if (!all || real_etcd::first_unmapped(*all) != nullptr) return std::nullopt;
   constexpr std::int64_t kLongest = 15;
   std::int64_t timeout = 0;
   script::Cluster out;

@@ -68,10 +68,8 @@ ClusterHealth cluster_health(const Scene& scene, const std::vector<ShownMember>&
 double draw_fault_line(Canvas& canvas, Rect line, const FaultLine& fault) {
   const double button = canvas.text_width(fault.button, Face::DenseStrong) + canvas.px(10);
   const std::string& brief = fault.brief.empty() ? fault.description : fault.brief;
-  // A crash's step is an earlier event, which only the tooltip names.
-  const bool is_crash = fault.command.starts_with("restart ");
-  const std::string text =
-      canvas.fitting({is_crash ? brief : fault.description, brief}, line.width() - button);
+  const std::string text = canvas.fitting(
+      {fault.is_always_brief ? brief : fault.description, brief}, line.width() - button);
   line.set_width(std::min(line.width(), canvas.text_width(text, Face::Dense) + 1 + button));
   canvas.write_compactly(line.adjusted(0, 0, -button, 0), text, Color::Bad);
   const double right = line.right();

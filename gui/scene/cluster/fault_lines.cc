@@ -57,6 +57,7 @@ void add_member_faults(const Scene& scene, std::vector<FaultLine>& out) {
     if (step && member.status() == server::Status::Down && !sim::is_wiped(member)) {
       line.description = text("n{} crashed at step {}", no, with_commas(*step));
       line.brief = text("n{} crashed", no);
+      line.is_always_brief = true;  // the step is an earlier event
     }
     out.push_back(std::move(line));
   }

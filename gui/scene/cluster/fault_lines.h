@@ -12,7 +12,8 @@ struct FaultLine {
   std::string description;
   std::string button;  // empty if no single command repairs it
   std::string command;
-  std::string brief = {};  // replaces a description that does not fit
+  std::string brief = {};        // replaces a description that does not fit
+  bool is_always_brief = false;  // only the tooltip has the description
 };
 
 std::vector<FaultLine> fault_lines(const Scene& scene);

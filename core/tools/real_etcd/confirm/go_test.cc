@@ -282,8 +282,8 @@ class GoTestWriter {
 
   // Consecutive waits become one. A new cluster has a leader already, and a single member needs no catching up.
   Result<void> write(const real::WaitUntil& step) {
-    const bool awaits_first_leader = !has_acted_ && step.leader != 0 && step.time < seconds(3) &&
-                                     !step_->text.starts_with("run");
+    const bool awaits_first_leader =
+        !has_acted_ && step.leader != 0 && step.time < seconds(3) && !step.is_run;
     if (!awaits_first_leader) sleep_ = std::max(sleep_ + step.time.value(), millis(250));
     const bool is_followed = next_ != nullptr && holds_alternative<real::WaitUntil>(next_->what);
     const bool is_unobserved = next_ == nullptr && plan_.symptoms.empty();

@@ -75,6 +75,7 @@ struct WaitUntil {
   std::vector<std::uint32_t> caught_up = {};  // members that have applied every entry in the model
   std::uint32_t leader = 0;
   std::vector<std::string> statuses = {};  // of n1, n2, ... in the model
+  bool is_run = false;  // the script lets this time pass, and does not wait for something
 };
 struct SetLinks {
   LinkFaults faults;

@@ -50,6 +50,7 @@ Result<void> Planner::wait(std::string_view name, const script::Arguments& argum
 
 void Planner::emit_wait(Nanos before, const script::Expression& until) {
   real::WaitUntil step{.time = Nanos(world().now().value() - before.value()), .until = until};
+  step.is_run = script::arguments_of(command_->body, "run") != nullptr;
   step.leader = sim::leader_number(world());
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     const auto status = script::WorldTerms(world())("status", {script::member_text(no)});

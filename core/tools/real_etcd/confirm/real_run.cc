@@ -552,7 +552,7 @@ class RealRun {
   Result<void> perform(const real::WaitUntil& step) {
     if (step.until.empty()) wait_for(std::max(step.time, kShortestWait) - head_start_.value());
     const auto due = std::chrono::steady_clock::now();
-    const std::ptrdiff_t pending = step_->text.starts_with("run ") ? pending_calls() : 0;
+    const std::ptrdiff_t pending = step.is_run ? pending_calls() : 0;
     // A condition such as `leader == n2` holds only after the transfer.
     if (!pacer_.follow_leader(step)) {
       add_deviation(

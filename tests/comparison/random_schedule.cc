@@ -5,7 +5,12 @@
 #include <numeric>
 
 #include "compat/safety_rule_table.h"
+// This file is also compiled with the compared commit.
+#if __has_include("server/simulator/crash_points.h")
 #include "server/simulator/crash_points.h"
+#else
+#include "server/crash_points.h"
+#endif
 
 namespace orrery::comparison {
 

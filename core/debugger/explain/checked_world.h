@@ -53,6 +53,8 @@ class CheckedWorld {
   const result::RunWitness* witness() const { return witness_ ? &*witness_ : nullptr; }
 
   const sim::World& world() const { return world_; }
+  // For actions that need no check, such as the repair of a fault.
+  sim::World& unchecked_world() { return world_; }
   void record_bugs(switches::BugRecorder* recorder) { world_.record_bugs(recorder); }
 
   // requires: it is checking

@@ -47,7 +47,7 @@ std::string recover(explain::CheckedWorld run, std::uint32_t member,
   if (!std::ranges::all_of(explain::power_failure_of(run.world(), member, survivors), perform))
     return error;
   const auto next = [&](std::uint64_t) { return run.world().next(); };
-  switch (explain::recover(run.world(), budget, next, perform)) {
+  switch (explain::recover(run.unchecked_world(), budget, next, perform)) {
     case explain::RecoveryEnd::Stopped: return error;
     case explain::RecoveryEnd::OutOfEvents:
       return "the simulation ran out of events before the cluster recovered";

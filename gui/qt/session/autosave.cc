@@ -10,6 +10,7 @@
 #include <QFileInfo>
 
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/session/scenario_panels.h"
 #include "platform/files.h"
 
 namespace orrery::gui {

@@ -67,13 +67,12 @@ class StepSpeller {
     const script::PlainCommand plain =
         script::without_duration(get<script::PlainCommand>(command->body));
     script::Interpreter run(sim::Timeline::continuing(world_));
-    run.set_look_up([&, steps = recorded.end - at_] {
-      return run.timeline().position() <= steps && progress.lasts(0, 0);
-    });
+    const std::size_t steps = recorded.end - at_;
+    run.set_look_up([&] { return run.timeline().position() <= steps && progress.lasts(0, 0); });
     const bool has_failed =
         with_own_snapshot(run, run.execute({.place = {}, .body = plain})).error.has_value();
-    if (has_failed || run.timeline().position() != limit.steps) return false;
-    for (std::size_t i = 1; i <= limit.steps; ++i) {
+    if (has_failed || run.timeline().position() != steps) return false;
+    for (std::size_t i = 1; i <= steps; ++i) {
       if (run.timeline().action_before(i) != timeline_.action_before(at_ + i)) return false;
     }
     world_ = run.world();

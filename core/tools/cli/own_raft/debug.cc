@@ -12,6 +12,7 @@
 #include "cli/own_raft/recorded_events.h"
 #include "cli/print.h"
 #include "cli/trust.h"
+#include "own_raft/node_runner/node_process_pool.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "session/file_session.h"

@@ -381,7 +381,7 @@ client::Login login_of(const std::string& user) {
 }
 
 // The script's requests would overwrite and delete whatever is there. The endpoints might be of different clusters.
-Result<void> check_empty(MirroredCluster& cluster, const MirrorOptions& options) {
+Result<void> check_empty(real_etcd::MirroredCluster& cluster, const MirrorOptions& options) {
   rpc::RangeRequest all;
   all.key = all.range_end = Blob(BytesView("\0", 1));
   all.count_only = true;

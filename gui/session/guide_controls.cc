@@ -21,7 +21,7 @@ std::pair<std::string, GuideControls::Emphasis> onward_of(const OpenLabState& la
   if (lab.waits_for_answer()) return {"Not answered yet", Waiting};
   if (lab.is_over() && lab.has_points) return {"See your points", Primary};
   if (lab.is_over()) return {lab.number == 0 ? "The script has ended" : "The lab is over", Plain};
-  if (!lab.task && !lab.is_part_over) return {"Continue", Primary};
+  if (!lab.task && (!lab.is_part_over || !lab.has_points)) return {"Continue", Primary};
   const auto part = lab.next_part();
   const std::string next = part ? text("Continue to part {}", *part + 1) : "Finish the lab";
   if (!lab.task || lab.task->state == TaskState::State::Done) return {next, Primary};

@@ -234,7 +234,8 @@ class Guide {
   }
 
   get hasGoal() {
-    return Boolean(this.lab.controls.goal_heading);
+    // The reference solution has a card of its own.
+    return Boolean(this.lab.controls.goal_heading && (this.lab.task || this.lab.question));
   }
 
   hints() {
@@ -321,7 +322,7 @@ class Guide {
 
   verdict({ verdict, right, why }) {
     if (!verdict) return [make('p', { className: 'label' }, 'Continue to see what the cluster does.')];
-    return [make('p', { className: { true: 'good', false: 'bad' }[right] ?? '' }, make('b', {}, ...Words.line(verdict))), make('p', {}, ...Words.line(why))];
+    return [make('p', { className: { true: 'good', false: 'bad' }[right] ?? '' }, make('b', {}, ...Words.line(`${verdict}.`)), ' ', ...Words.line(why))];
   }
 
   goal() {

@@ -56,6 +56,7 @@ class TerminalLesson {
   struct Shown {
     std::string view = {};
     course::TaskState task = {};
+    std::size_t questions = 0;
     bool owes_verdict = false;  // on the last question
     bool is_paused = false;     // the setup waits for an answer from piped input
     bool is_done = false;       // the task's completion has been announced
@@ -140,12 +141,13 @@ class TerminalLesson {
   // `answer 2`.
   void pose() {
     shown_.owes_verdict = true;
+    const bool is_last = ++shown_.questions == lesson_.part().questions.before_turn;
     if (is_viewing_) return;
     const script::Ask ask = lesson_.question()->ask;
     out(course::question_text(ask, terminal_style()));
     if (!lesson_.waits_for_answer()) return print_verdict();
     if (lesson_.is_question_part_of_task() || !conversation_.reader().is_interactive()) {
-      shown_.is_paused = lab_.is_answer_shown_before_task();
+      shown_.is_paused = !is_last || lab_.is_answer_shown_before_task();
       out(shown_.is_paused
               ? "  Type `answer` followed by your prediction. A command that changes the "
                 "run skips the question.\n"

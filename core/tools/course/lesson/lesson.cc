@@ -70,7 +70,8 @@ void Lesson::begin_turn() {
 script::Outcome Lesson::again() {
   if (visit_.task) recorder_.move_to(cursor());
   script::Outcome outcome = lab_.again();
-  visit_.is_playing_rest = false;
+  // A question that the solution has asked is not the student's.
+  if (std::exchange(visit_.is_playing_rest, false) && waits_for_answer()) visit_.question.reset();
   recorder_.add_command("again", lab_.session().interpreter().timeline(),
                         !visit_.has_seen_solution);
   reset_task();

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "script/console/client_submission.h"
 #include "script/console/runs/run_file.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::anonymize {
 namespace {

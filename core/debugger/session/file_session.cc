@@ -37,6 +37,7 @@
 #include "session/run_to_script.h"
 #include "session/source_text.h"
 #include "sim/student_function.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::course {
 

@@ -77,7 +77,7 @@ int console(const ConsoleOptions& options) {
   LeftRuns left(session, conversation.reader().is_interactive());
   conversation.set_gate([&](const script::Command& command) {
     left.before(command);
-    return Result<void>();
+    return Result<Repl::Gate>(Repl::Gate::Execute);
   });
   conversation.set_guide({}, [&](const script::Command& command) {
     left.after(command, conversation.status() != kHolds);

@@ -137,6 +137,21 @@ TEST(LabSecrets, InAStudentCopyACommandWaitsForThePrediction) {
   EXPECT_TRUE(on.execute("get a"));
 }
 
+TEST(LabParts, InAStudentCopyTheLastHintOffersTheWayBackAndTellsTheTeacher) {
+  HeadlessController on;
+  const std::string lab = on.write_lab();
+  on.write("77-small/scenario.crank",
+           course::mark_of("", "small") +
+               "cluster 1\nsettle\ntask Write a.\nhint Put it.\naim n1.exists(\"a\")\n");
+  ASSERT_TRUE(on.open_lab(lab, Stepping::Reader));
+  go_to_task(on);
+  const std::size_t start = on.position();
+  on.type("put b 1|hint");
+  EXPECT_EQ(on.lab_player().struggle(), "stuck after every hint");
+  ASSERT_TRUE(on.lab_player().follow_advice());
+  EXPECT_EQ(on.position(), start);
+}
+
 TEST(LabSecrets, TheCommitIndexIsHiddenOnlyUntilItsQuestionIsAnswered) {
   HeadlessController on;
   go_to_question(on, "5", 0);

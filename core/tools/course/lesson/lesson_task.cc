@@ -92,10 +92,10 @@ std::vector<std::string> Lesson::open_hints() const {
 Result<void> Lesson::take_hint() {
   if (!visit_.task || visit_.hints.empty())
     return fail(Errc::InvalidState, "There is no hint at this point of the lab.");
-  check_task();
-  check_hints();
   visit_.wants_more_hints = open_hints().size() == visit_.hints.size();
   if (!visit_.wants_more_hints) recorder_.add("hint");
+  check_task();
+  check_hints();
   return {};
 }
 
@@ -103,6 +103,17 @@ void Lesson::check_hints() {
   if (!visit_.task) return;
   TaskState& task = *visit_.task;
   if (task.state != TaskState::State::Open || !task.advice_label.empty()) return;
+  if (!part().task.has_solution) {
+    // A student copy has no solution to try, so the task's start is the only place known to work.
+    const RunPlace start = cursor_of(lab_.setup());
+    if (!has_acts() || cursor() == start || open_hints().size() < hint_count()) return;
+    task.dead_end = cursor();
+    task.closing =
+        "The hints start from the beginning of the task. If they do not work from here, go back.";
+    task.advice_label = "Back to the start of the task";
+    task.advice_command = "again";
+    return;
+  }
   const auto found = find_dead_end(lab_);
   if (!found) return;
   task.dead_end = cursor();
@@ -116,7 +127,8 @@ std::string Lesson::struggle() const {
   constexpr std::size_t kManyRestarts = 2;
   constexpr std::size_t kManyLines = 3;
   if (!visit_.task || visit_.task->may_be_left()) return {};
-  if (visit_.task->dead_end) return "off the hinted path";
+  if (visit_.task->dead_end)
+    return part().task.has_solution ? "off the hinted path" : "stuck after every hint";
   std::size_t restarts = 0;
   std::size_t since_hint = 0;
   for (const script::Command& line : record().of_edition(lab_.edition()).commands_of(lab_.part())) {

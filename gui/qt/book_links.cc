@@ -23,8 +23,8 @@ BookPage& MainWindow::book() {
   connect(book_, &BookPage::file_requested, this, &MainWindow::follow_book_link);
   connect(book_, &BookPage::debugger_requested, this, [this](const Figure& figure) {
     const QString name = QFileInfo(q(figure.definition().start.place.file)).baseName();
-    session_->open_example(figure.run().timeline(), "Figure: " + name.toStdString());
-    run_of_book_ = session_->current_run().id;
+    session_->files().open_example(figure.run().timeline(), "Figure: " + name.toStdString());
+    run_of_book_ = session_->switcher().current_run().id;
     session_->jump(figure.debugged_step());
     show_view(figure.listings().empty() ? WindowView::Debugger : WindowView::Source);
     if (!figure.listings().empty())

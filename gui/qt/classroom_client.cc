@@ -178,7 +178,7 @@ void ClassroomClient::do_line(const QString& line) {
 }
 
 void ClassroomClient::save(const QString& file) {
-  const Result<std::string> run = session_->saved_text();
+  const Result<std::string> run = session_->files().saved_text();
   const auto saved = run ? platform::write_file(file.toStdString(), *run) : fail(run.error());
   if (!saved) window_->notices().complain(saved.error());
 }
@@ -190,7 +190,7 @@ void ClassroomClient::visit(const QString& file) {
     QTimer::singleShot(kReportDelayMs, this, [this, file] { visit(file); });
     return;
   }
-  if (!is_visiting_) own_run_ = session_->current_run().id;
+  if (!is_visiting_) own_run_ = session_->switcher().current_run().id;
   is_opening_ = true;
   const bool is_open = window_->open(file);
   is_opening_ = false;
@@ -206,12 +206,12 @@ void ClassroomClient::visit(const QString& file) {
 
 // An unedited run gives way to the visited one, and is then opened again from its file.
 void ClassroomClient::end_visit() {
-  const std::vector<OpenRun> runs = session_->open_runs();
+  const std::vector<OpenRun> runs = session_->switcher().open_runs();
   if (std::ranges::find(runs, own_run_, &OpenRun::id) == runs.end()) return open_kept();
-  const RunId visited = session_->current_run().id;
+  const RunId visited = session_->switcher().current_run().id;
   is_visiting_ = false;
-  session_->switch_run(own_run_);
-  if (visited != own_run_) session_->close_run(visited);
+  session_->switcher().switch_run(own_run_);
+  if (visited != own_run_) session_->switcher().close_run(visited);
 }
 
 // -- what is found again

@@ -211,7 +211,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   } else {
     // A path on the command line that cannot be opened is a fatal error.
     if (!given.isEmpty() && !window.open(given)) return complain(window.notices().text());
-    if (bug_catalog::is_issue_reference(word) && !order.stop) session.play_to_harm();
+    if (bug_catalog::is_issue_reference(word) && !order.stop) session.files().play_to_harm();
   }
   // labs/start names its build folder.
   if (const QString build = qEnvironmentVariable("ORRERY_LAST_SCENARIO"); !build.isEmpty())

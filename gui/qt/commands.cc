@@ -111,8 +111,8 @@ void MainWindow::make_menus() {
 
 void MainWindow::add_edit_commands() {
   const MenuPart edit{commands_, Menu::Edit};
-  edit.add("Undo", {u"Ctrl+Z"_s}, [this] { session_->undo(); });
-  edit.add("Redo", {u"Ctrl+Shift+Z"_s, u"Ctrl+Y"_s}, [this] { session_->redo(); });
+  edit.add("Undo", {u"Ctrl+Z"_s}, [this] { session_->stepper().undo(); });
+  edit.add("Redo", {u"Ctrl+Shift+Z"_s, u"Ctrl+Y"_s}, [this] { session_->stepper().redo(); });
   edit.add_line();
   for (const LineCommand& one : kLineCommands) {
     edit.add(one.label, *one.key == '\0' ? QStringList() : QStringList{q(one.key)}, [this, &one] {
@@ -304,7 +304,7 @@ void MainWindow::set_granularity(StepGranularity detail) {
   granularities_[shell_view_] = detail;
   tools_->show_granularity(
       phrase(std::ranges::find(kGranularities, detail, &GranularityLabels::granularity)->name));
-  session_->set_detail(detail);
+  session_->narrator().set_detail(detail);
 }
 
 void MainWindow::show_granularity_menu() {
@@ -316,7 +316,7 @@ void MainWindow::show_granularity_menu() {
     action->setChecked(row.granularity == granularity());
   }
   constexpr std::size_t kMaxListed = 20;
-  const std::vector<SmallerStep> steps = session_->smaller_steps();
+  const std::vector<SmallerStep> steps = session_->narrator().smaller_steps();
   menu->addSeparator();
   QMenu* minor = menu->addMenu(phrase("Minor steps before this one"));
   minor->setEnabled(!steps.empty());

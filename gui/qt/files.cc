@@ -82,7 +82,7 @@ Error refusal_to_share(const Error& error) {
 Result<std::string> text_to_share(Session& session) {
   const sim::Timeline& run = session.timeline();
   if (!course::has_outside_data(run) && !script::has_plaintext_passwords(run))
-    return session.saved_text();
+    return session.files().saved_text();
   const auto shared = anonymize::shareable(run, anonymize::SharedData::Simulated);
   if (!shared) return fail(refusal_to_share(shared.error()));
   return script::to_text(script::record(shared->timeline));
@@ -99,7 +99,7 @@ Result<WebPage> web_page_of(const Session& session, const std::string& web_app) 
   if (const auto gone = run.jump(session.branch().length()); !gone) return fail(gone.error());
   const auto shared = anonymize::shareable(run, anonymize::SharedData::Simulated);
   if (!shared) return fail(refusal_to_share(shared.error()));
-  const std::string title = shared->title_from(session.current_run().name);
+  const std::string title = shared->title_from(session.switcher().current_run().name);
   auto page = web_app.empty()
                   ? course::shared_page(title, shared->timeline)
                   : course::living_page(web_app, title, shared->timeline, session.position());
@@ -163,7 +163,7 @@ void MainWindow::fill_recent(QMenu* menu) {
 
 void MainWindow::explore() {
   player_->stop();
-  session_->explore();
+  session_->files().explore();
   show_view(WindowView::Debugger);
   if (motion_ == Motion::Moves) play_opening_replay(session_, player_, tools_->play());
   notices_->show_notice(
@@ -175,7 +175,7 @@ void MainWindow::explore() {
 
 void MainWindow::new_cluster() {
   player_->stop();
-  session_->begin_again();
+  session_->files().begin_again();
   show_shell();
 }
 
@@ -276,7 +276,7 @@ void MainWindow::ask_what_to_open(const QString& folder) {
 void MainWindow::save_script() {
   const auto save = [this](const QString& file) {
     if (session_->is_busy()) return;
-    const Result<void> done = session_->write_script(file.toStdString());
+    const Result<void> done = session_->files().write_script(file.toStdString());
     if (done || done.error().code == Errc::Budget) return;
     notices_->complain(done.error());
   };
@@ -399,7 +399,7 @@ void MainWindow::keep_run(const QString& folder) {
 // A recovered run is autosaved under this process's name before the old file is deleted.
 void MainWindow::recover_runs(const QStringList& files) {
   for (const QString& file : files | std::views::reverse) {
-    if (const auto opened = session_->recover(file.toStdString()); !opened) {
+    if (const auto opened = session_->files().recover(file.toStdString()); !opened) {
       notices_->complain(opened.error(), phrase("This can't be opened. "));
       continue;
     }
@@ -413,7 +413,7 @@ void MainWindow::recover_runs(const QStringList& files) {
 void MainWindow::open_bug(const bug_catalog::CatalogEntry& entry) {
   const std::string path = bug_catalog::story_path(entry);
   if (path.empty()) {
-    if (open(q(entry.script))) session_->play_to_harm();
+    if (open(q(entry.script))) session_->files().play_to_harm();
     return;
   }
   Result<Figure> opened = open_story(path);
@@ -454,7 +454,8 @@ void MainWindow::take_way(StartPage::Way way) {
 }
 
 void MainWindow::continue_start_figure() {
-  session_->open_example(only_current_branch(start().figure().timeline()), "Start page cluster");
+  session_->files().open_example(only_current_branch(start().figure().timeline()),
+                                 "Start page cluster");
   show_view(WindowView::Overview);
 }
 

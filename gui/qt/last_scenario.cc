@@ -36,7 +36,7 @@ void keep_last_scenario(MainWindow& window, Session& session, const QString& fol
     window.notices().show_notice({.message = phrase("This Orrery has your changes."),
                                   .act = phrase("Run the last scenario on them"),
                                   .on_act = [&window, &session, offered] {
-                                    if (window.open(offered)) session.play_to_harm();
+                                    if (window.open(offered)) session.files().play_to_harm();
                                   }});
   }
   // The window is often ended by Ctrl+C in its terminal, so the file cannot wait for the exit.

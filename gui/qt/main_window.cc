@@ -162,7 +162,7 @@ void MainWindow::connect_session() {
   connect(session_, &Session::panel_focus_requested, this, &MainWindow::look_at);
   connect(session_, &Session::drafted, this, &MainWindow::draft);
   connect(session_, &Session::runs_changed, this, &MainWindow::follow_runs);
-  shown_run_ = session_->current_run().id;
+  shown_run_ = session_->switcher().current_run().id;
   connect(session_, &Session::console_changed, this, &MainWindow::follow_console);
   connect(session_, &Session::lab_changed, this, [this] {
     const bool speaks = session_->lab().speaks();
@@ -245,7 +245,7 @@ WindowShell& MainWindow::shell() {
   shell_->set_motion(motion_);
   connect(shell_, &WindowShell::source_requested, this, [this] { show_view(WindowView::Source); });
   connect(shell_->headline(), &Headline::section_requested, this, [this](const QString& place) {
-    open_book(session_->current_run().id == run_of_book_ ? QString() : place);
+    open_book(session_->switcher().current_run().id == run_of_book_ ? QString() : place);
   });
   connect(&guide(), &Guide::chapter_requested, this, &MainWindow::open_book);
   connect(&guide().proof(), &AnswerReveal::changed, this, [this] {

@@ -64,7 +64,7 @@ void MainWindow::follow_console() {
     notices_->show_notice({.topic = Notice::Topic::Hint,
                            .message = session_->console().back().text,
                            .act = phrase("Undo"),
-                           .on_act = [this] { session_->undo(); }});
+                           .on_act = [this] { session_->stepper().undo(); }});
   }
 }
 

@@ -49,8 +49,8 @@ void ask_about_unsaved(QWidget* window, const UnsavedQuestion& question,
 }  // namespace
 
 void MainWindow::refresh_title() {
-  const OpenRun run = session_->current_run();
-  const std::size_t count = session_->open_runs().size();
+  const OpenRun run = session_->switcher().current_run();
+  const std::size_t count = session_->switcher().open_runs().size();
   const bool has_own_run =
       view_ == WindowView::Start || view_ == WindowView::BugStory || view_ == WindowView::Book;
   const bool has_run = !has_own_run || count > 1 || run.is_edited;
@@ -73,8 +73,8 @@ void MainWindow::refresh_title() {
 
 // A run that opens beside an edited one says so, because the edited one is no longer on screen.
 void MainWindow::follow_runs() {
-  const std::vector<OpenRun> runs = session_->open_runs();
-  const RunId left = std::exchange(shown_run_, session_->current_run().id);
+  const std::vector<OpenRun> runs = session_->switcher().open_runs();
+  const RunId left = std::exchange(shown_run_, session_->switcher().current_run().id);
   const bool is_new = std::exchange(run_count_, runs.size()) < runs.size();
   const auto before = std::ranges::find(runs, left, &OpenRun::id);
   if (left != shown_run_) notices_->dismiss(Notice::Topic::Beside);
@@ -92,21 +92,21 @@ void MainWindow::show_run(RunId id) {
   player_->stop();
   // Showing a layout closes the map, which the other run may have open.
   if (!shows_shell()) show_shell();
-  if (session_->switch_run(id)) main_part()->setFocus();
+  if (session_->switcher().switch_run(id)) main_part()->setFocus();
 }
 
 void MainWindow::show_next_run() {
-  const std::vector<OpenRun> runs = session_->open_runs();
+  const std::vector<OpenRun> runs = session_->switcher().open_runs();
   const auto current = std::ranges::find(runs, true, &OpenRun::is_current);
   show_run(current + 1 == runs.end() ? runs.front().id : (current + 1)->id);
 }
 
 void MainWindow::show_open_runs() {
   auto* menu = new_popup(this);
-  for (const OpenRun& run : session_->open_runs()) {
+  for (const OpenRun& run : session_->switcher().open_runs()) {
     QString label = run_label(run, q(run.name));
     // A lab's last command may be the fault that the student is to find.
-    if (!run.is_lab) label += u'\t' + q(session_->describe_run(run.id));
+    if (!run.is_lab) label += u'\t' + q(session_->switcher().describe_run(run.id));
     QAction* action =
         menu->addAction(without_mnemonics(label), this, [this, id = run.id] { show_run(id); });
     action->setCheckable(true);
@@ -119,19 +119,19 @@ void MainWindow::show_open_runs() {
 }
 
 void MainWindow::save_run(const std::function<void()>& then) {
-  if (session_->current_run().file.empty()) return save_run_as(then);
-  const Result<void> saved = session_->save();
+  if (session_->switcher().current_run().file.empty()) return save_run_as(then);
+  const Result<void> saved = session_->files().save();
   if (!saved) return notices_->complain(saved.error());
   if (then) then();
 }
 
 void MainWindow::save_run_as(const std::function<void()>& then) {
-  const QString file = q(session_->current_run().file);
+  const QString file = q(session_->switcher().current_run().file);
   ask_where_to_save(this,
-                    {phrase("Save %1").arg(q(session_->current_run().name)),
+                    {phrase("Save %1").arg(q(session_->switcher().current_run().name)),
                      file.isEmpty() ? u"my.orrery"_s : file, phrase("Runs (*.orrery)")},
                     [this, then](const QString& chosen) {
-                      const Result<void> saved = session_->save_as(chosen.toStdString());
+                      const Result<void> saved = session_->files().save_as(chosen.toStdString());
                       if (!saved) return notices_->complain(saved.error());
                       if (then) then();
                     });
@@ -139,7 +139,7 @@ void MainWindow::save_run_as(const std::function<void()>& then) {
 
 // Calls `then` once the current run is saved or the user has agreed to lose its changes.
 void MainWindow::when_saved(const std::function<void()>& then) {
-  const OpenRun run = session_->current_run();
+  const OpenRun run = session_->switcher().current_run();
   if (!run.is_edited) return then();
   ask_about_unsaved(
       this,
@@ -150,14 +150,15 @@ void MainWindow::when_saved(const std::function<void()>& then) {
 
 void MainWindow::close_run() {
   player_->stop();
-  when_saved([this, id = session_->current_run().id] {
-    const bool is_last = session_->open_runs().size() == 1;
-    if (session_->close_run(id, Unsaved::Discard) && is_last) show_view(WindowView::Start);
+  when_saved([this, id = session_->switcher().current_run().id] {
+    const bool is_last = session_->switcher().open_runs().size() == 1;
+    if (session_->switcher().close_run(id, Unsaved::Discard) && is_last)
+      show_view(WindowView::Start);
   });
 }
 
 bool MainWindow::may_quit() {
-  std::vector<OpenRun> edited = session_->open_runs();
+  std::vector<OpenRun> edited = session_->switcher().open_runs();
   std::erase_if(edited, [](const OpenRun& run) { return !run.is_edited; });
   if (edited.empty()) return true;
   if (edited.size() == 1) {
@@ -167,7 +168,7 @@ bool MainWindow::may_quit() {
   }
   QString question = phrase("%1 runs have changes that are not saved:\n").arg(edited.size());
   for (const OpenRun& run : edited)
-    question += u"\n%1 \u2014 %2"_s.arg(q(run.name), q(session_->describe_run(run.id)));
+    question += u"\n%1 \u2014 %2"_s.arg(q(run.name), q(session_->switcher().describe_run(run.id)));
   ask_about_unsaved(
       this, {question, phrase("Save all\u2026"), phrase("Discard all")},
       [this] { save_all_and_quit(); }, [this] { quit_now(); });
@@ -176,13 +177,14 @@ bool MainWindow::may_quit() {
 
 // Nothing is closed until every run is saved, so canceling a file dialog keeps them all.
 void MainWindow::save_all_and_quit() {
-  const std::vector<OpenRun> runs = session_->open_runs();
+  const std::vector<OpenRun> runs = session_->switcher().open_runs();
   const auto next = std::ranges::find(runs, true, &OpenRun::is_edited);
   if (next == runs.end()) return quit_now();
   show_run(next->id);
   save_run([this, id = next->id] {
     // A run that was saved as a script or in part is still edited, and asking again would never end.
-    if (session_->current_run().id != id || !session_->has_unsaved()) save_all_and_quit();
+    if (session_->switcher().current_run().id != id || !session_->has_unsaved())
+      save_all_and_quit();
   });
 }
 

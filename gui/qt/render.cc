@@ -122,7 +122,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     const auto opened = session.open(order.scenario.split(QLatin1Char('\n')));
     if (!opened) return fail(opened.error());
     play_scenario(session, order);
-    if (order.why && !order.stop) session.play_to_harm();
+    if (order.why && !order.stop) session.files().play_to_harm();
   }
   if (order.at) session.scrub(*order.at);
   if (order.view == WindowView::Debugger) highlight_last_command(session);

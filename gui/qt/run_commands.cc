@@ -51,12 +51,12 @@ void MainWindow::show_speeds() {
 // Moving through time by hand pauses Play, which would otherwise leave the step that the user went to.
 void MainWindow::step() {
   player_->stop();
-  if (!shell().step_in_view("step")) session_->step();
+  if (!shell().step_in_view("step")) session_->stepper().step();
 }
 
 void MainWindow::step_back() {
   player_->stop();
-  if (!shell().step_in_view("back")) session_->back();
+  if (!shell().step_in_view("back")) session_->stepper().back();
 }
 
 void MainWindow::run_by_hand(const QString& line) {
@@ -71,9 +71,10 @@ void MainWindow::draft(const QString& line) {
 
 void MainWindow::make_goals() {
   goals_ = new QMenu(phrase("Run to"), this);
-  goals_->addAction(phrase("the next notable event"), this, [this] { session_->step_notable(); });
+  goals_->addAction(phrase("the next notable event"), this,
+                    [this] { session_->stepper().step_notable(); });
   goals_->addAction(phrase("the next event marked on the timeline"), this,
-                    [this] { session_->step_to(narration::Rank::Landmark); });
+                    [this] { session_->stepper().step_to(narration::Rank::Landmark); });
   for (const scene::RunUntilTarget& goal : scene::goals()) {
     goals_->addAction(phrase(goal.label), this, [this, &goal] {
       session_->attempt(q(goal.line(session_->world(), session_->shown_member())));
@@ -131,7 +132,7 @@ void MainWindow::add_run_commands() {
   run.add("Step out: to the next notable event, or the caller in Source", {u"Shift+F11"_s},
           line_or(u"out"_s, [this] {
             player_->stop();
-            session_->step_notable();
+            session_->stepper().step_notable();
           }));
   run.add("Step size\u2026", {}, [this] { show_granularity_menu(); });
   const auto line_step = [&](const char* label, const QString& key, const QString& how) {
@@ -216,8 +217,8 @@ void MainWindow::add_past_commands() {
            [this] { session_->jump(session_->steps().marks().size()); });
   past.add("Branch here", {}, [this] { session_->execute(u"branch"_s); });
   past.add("Crash just before the selected step", {}, [this] { crash_before_selected(); });
-  past.add("Compare with this step from now on", {}, [this] { session_->pin_base(); });
-  past.add("Compare with the previous step", {}, [this] { session_->unpin_base(); });
+  past.add("Compare with this step from now on", {}, [this] { session_->narrator().pin_base(); });
+  past.add("Compare with the previous step", {}, [this] { session_->narrator().unpin_base(); });
 }
 
 // Crashes the member that would take the selected step or receive the selected message.

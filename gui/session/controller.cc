@@ -6,12 +6,14 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/creating_step.h"
 #include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/last_change.h"
 #include "gui/session/explainer.h"
+#include "gui/session/saved_view.h"
 #include "gui/session/scenario_panels.h"
-#include "script/console/debugger/line_session.h"
 #include "script/console/shell/paste.h"
 #include "script/console/shell/shell.h"
 #include "script/console/syntax/command_table.h"
@@ -20,14 +22,8 @@
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {
-namespace {
 
-bool has_request_since(const sim::Timeline& timeline, std::size_t position) {
-  for (std::size_t at = position + 1; at <= timeline.position(); ++at) {
-    if (holds_alternative<sim::Submit>(timeline.action_before(at))) return true;
-  }
-  return false;
-}
+namespace {
 
 // Step and Continue keep the members that the views show. Continue lets them go if one of them was down.
 bool keeps_members(script::CursorMove move, std::span<const std::uint32_t> shown,
@@ -40,23 +36,24 @@ bool keeps_members(script::CursorMove move, std::span<const std::uint32_t> shown
 }  // namespace
 
 Controller::Controller(Policy policy)
-    : policy_(policy),
+    : FrontEnd(policy),
       work_([this](std::uint64_t done, std::uint64_t all) { report_progress(done, all); }),
       explainer_(std::make_unique<Explainer>(*this)),
       scenario_panels_(std::make_unique<ScenarioPanels>(*this)),
-      shell_(std::make_unique<script::Shell>()),
-      base_(world()) {
+      shell_(std::make_unique<script::Shell>()) {
   index_.follow();
 }
 
 Controller::~Controller() = default;
 
+// -- Commands
+
 bool Controller::execute(std::string_view line) {
   const std::string command(trimmed(line));
   if (command.empty() || is_busy()) return false;
-  end_play();
-  play_pace_.forget_shown();
-  say(LineKind::Command, command);
+  stepper_.end_play();
+  stepper_.play_pace().forget_shown();
+  transcript_.say(LineKind::Command, command);
   add_to_history(command);
   const CursorPosition before = stand();
   const RunId run_before = document().id;
@@ -88,9 +85,9 @@ bool Controller::execute_typed(std::string_view typed) {
     return !line.text.starts_with('#');
   };
   if (!checked || std::ranges::none_of(paste.lines, is_command)) {
-    say(LineKind::Command, std::string(trimmed(typed)));
+    transcript_.say(LineKind::Command, std::string(trimmed(typed)));
     add_to_history(std::string(trimmed(typed)));
-    error_message_.clear();
+    transcript_.clear_error();
   }
   bool done = checked.has_value();
   if (done) {
@@ -104,80 +101,82 @@ bool Controller::execute_typed(std::string_view typed) {
         break;
       }
     }
-    for (const std::string& one : paste.notes) say(LineKind::Note, one);
+    for (const std::string& one : paste.notes) transcript_.say(LineKind::Note, one);
   } else {
     const bool is_one_line = trimmed(typed).find('\n') == std::string_view::npos;
-    complain({.code = Errc::Syntax,
-              .detail = is_one_line ? paste.lines.back().error
-                                    : "nothing was run; " + checked.error().detail});
+    transcript_.complain({.code = Errc::Syntax,
+                          .detail = is_one_line ? paste.lines.back().error
+                                                : "nothing was run; " + checked.error().detail});
   }
   notify(Change::Console);
   return done;
 }
 
-// What the views show before a command that may keep it.
-Controller::HeldMembers Controller::shown_members(script::CursorMove move) const {
-  if (move != script::CursorMove::Step && move != script::CursorMove::Continue) return std::nullopt;
-  return std::array{member_for(scene::MemberTopic::Store),
-                    member_for(scene::MemberTopic::Watchers)};
+bool Controller::execute_quietly(const std::string& line) {
+  if (is_busy()) return false;
+  const std::uint64_t printed = transcript_.printed_lines();
+  const bool done = perform(line);
+  if (transcript_.printed_lines() != printed) notify(Change::Console);
+  return done;
 }
 
 bool Controller::perform(const std::string& line) {
-  const Place before = place();
+  const PlaceBefore before = follower_.place();
   const std::size_t branches = timeline().branches().size();
-  error_message_.clear();
+  transcript_.clear_error();
   const auto command = parse_typed(line);
   if (!command) {
-    complain(command.error());
+    transcript_.complain(command.error());
     return false;
   }
   const auto* plain = get_if<script::PlainCommand>(&command->body);
   const auto expected_move = plain == nullptr ? script::CursorMove::Skip : plain->row->move;
-  is_stepping_ = expected_move == script::CursorMove::Step;
+  follower_.set_stepping(expected_move == script::CursorMove::Step);
   if (const auto taken = lab_player_.take_input(*command)) return *taken;
   lab_player_.before_command();
   scenario_panels_->follow_run();
-  const HeldMembers shown = shown_members(expected_move);
+  const bool may_hold =
+      expected_move == script::CursorMove::Step || expected_move == script::CursorMove::Continue;
+  const HeldMembers shown = may_hold ? view_members_.shown() : std::nullopt;
   script::Outcome outcome = run(*command, line);
   const HeldMembers held =
       shown && keeps_members(outcome.move, *shown, before.world) ? shown : std::nullopt;
-  is_stepping_ = outcome.move == script::CursorMove::Step;
-  if (!opens_own_run(*command)) lab_player_.after_command(*command, outcome);
-  const bool is_new_run = separate_replaced(*command);
+  follower_.set_stepping(outcome.move == script::CursorMove::Step);
+  if (!switcher_.opens_own_run(*command, is_attempting_))
+    lab_player_.after_command(*command, outcome);
+  const bool is_new_run = switcher_.separate_replaced(*command, is_attempting_);
   serve_demand(*command, outcome);
-  show(outcome);
-  for (const std::string& one : poll_clients(session().interpreter())) say(LineKind::Note, one);
+  transcript_.show(outcome);
+  for (const std::string& one : poll_clients(session().interpreter()))
+    transcript_.say(LineKind::Note, one);
   const bool has_replayed = script::has_trait(command->body, script::Trait::Replays);
-  if (is_new_run && has_replayed) show_edited_function();
+  if (is_new_run && has_replayed) switcher_.show_edited_function();
   if (is_new_run) {
-    restore_view(session().take_loaded_view());
+    restore_view(*this, session().take_loaded_view());
     return !outcome.error.has_value();
   }
   const bool is_refused = outcome.error && position() == before.position;
-  moved(before, is_refused ? Route::Steps : route_of(outcome.move), held);
-  announce_runs();
-  branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
-  const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
-  if (has_grown && std::exchange(starts_over_, false)) branched_ = false;
+  follower_.moved(before, is_refused ? CursorRoute::Steps : follower_.route_of(outcome.move), held);
+  switcher_.announce_runs();
+  follower_.note_branches(before, branches);
   // The user asked for the branch of `without`, as with "Switch to this run", and did not act in the past.
-  if (script::has_trait(command->body, script::Trait::Branches)) branched_ = false;
+  if (script::has_trait(command->body, script::Trait::Branches)) follower_.forget_branching();
   // `rerun` has just described its own branch, and the notice must show its verdict.
-  if (branched_ && !has_replayed) announce_branch();
-  if (branched_ && has_replayed) explainer_->follow_edit();
+  if (has_just_branched() && !has_replayed) announce_branch();
+  if (has_just_branched() && has_replayed) explainer_->follow_edit();
   return !outcome.error.has_value();
 }
 
 script::Outcome Controller::run(const script::Command& command, const std::string& line) {
   if (script::arguments_of(command.body, "save") != nullptr)
-    session().set_view_to_save(view_lines());
+    session().set_view_to_save(view_lines(*this));
   become_busy(script::has_trait(command.body, script::Trait::Replays)
                   ? "Building and replaying your program."
                   : "");
   session().interpreter().set_look_up(work_.look_up());
   session().set_progress_callback(progress_callback());
   session().grant(capabilities());
-  session().interpreter().set_before_adopt(
-      [this](const script::DebuggedRun& old) { keep_replaced(old); });
+  switcher_.begin_command();
   // A script is played like a lab, but has no answer that `why` and `without --fix` could give away.
   const bool may_reveal = interpreter().in_lab() && lab().source.ends_with(".crank") &&
                           (script::arguments_of(command.body, "why") != nullptr ||
@@ -186,22 +185,9 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
   script::Outcome outcome = session().execute(command, line, course::add_ons().check_requirement);
   if (may_reveal) session().interpreter().enter_lab();
   session().set_view_to_save({});
-  session().interpreter().set_before_adopt({});
-  if (replaced_) replaced_->interpreter().set_before_adopt({});
+  switcher_.end_command();
   become_idle();
   return outcome;
-}
-
-bool Controller::change_run(const std::function<bool(const ProgressCallback& progress)>& edit) {
-  end_play();
-  const Place before = place();
-  become_busy();
-  const bool is_done = edit(progress_callback());
-  become_idle();
-  if (is_done) document().undo_stack.clear();
-  moved(before, Route::Travel);
-  announce_runs();
-  return is_done;
 }
 
 void Controller::serve_demand(const script::Command& command, script::Outcome& outcome) {
@@ -214,207 +200,108 @@ void Controller::serve_demand(const script::Command& command, script::Outcome& o
   if (save == nullptr || outcome.error) return;
   const std::string file = save->text("FILE");
   // A script or a single branch is an export, which may hold less than the run.
-  if (!file.ends_with(".crank") && !save->is_on("--branch")) note_saved(file);
+  if (!file.ends_with(".crank") && !save->is_on("--branch")) files_.note_saved(file);
   saved_to(file);
-}
-
-void Controller::serve_clients() {
-  if (is_busy()) return;
-  const Place before = place();
-  const std::vector<std::string> lines = poll_clients(session().interpreter());
-  for (const std::string& one : lines) say(LineKind::Note, one);
-  moved(before);
-  announce_runs();
-  if (!lines.empty()) notify(Change::Console);
-}
-
-void Controller::say(LineKind kind, const std::string& description) {
-  ++printed_;
-  print(kind, description);
-}
-
-void Controller::show(const script::Outcome& outcome) {
-  for (const script::Piece& piece : outcome.pieces) {
-    say(kind_of(piece), piece.text.substr(0, piece.text.find_last_not_of('\n') + 1));
-  }
-  if (outcome.error) complain(*outcome.error);
-}
-
-void Controller::complain(const Error& error) {
-  error_message_ = error_message_of(error);
-  say(LineKind::Error, error_message_);
-}
-
-// No command was run, so nothing is printed.
-bool Controller::refuse(std::string description) {
-  error_message_ = std::move(description);
-  notify(Change::Console);
-  return false;
-}
-
-bool Controller::execute_quietly(const std::string& line) {
-  if (is_busy()) return false;
-  const std::uint64_t printed = printed_;
-  const bool done = perform(line);
-  if (printed_ != printed) notify(Change::Console);
-  return done;
-}
-
-void Controller::echo(const std::string& line) {
-  say(LineKind::Command, line);
-  notify(Change::Console);
-}
-
-void Controller::note(const std::string& line) {
-  say(LineKind::Note, line);
-  notify(Change::Console);
-}
-
-void Controller::scrub(std::size_t position) {
-  move_quietly(position, Route::Travel);
-}
-
-void Controller::replay_to(std::size_t position) {
-  move_quietly(position, Route::Steps);
-}
-
-void Controller::move_quietly(std::size_t position, Route route) {
-  if (is_busy() || position == this->position()) return;
-  const Place before = place();
-  const std::string line = text("jump {}", std::min(position, branch().length()));
-  const auto jump = script::parse_command_text("", line);
-  if (!jump || session().execute(*jump, line).error) return;
-  is_stepping_ = true;
-  moved(before, route);
-}
-
-Controller::Place Controller::place() const {
-  return {.world = world(),
-          .position = position(),
-          .branch = timeline().branch(),
-          .length = branch().length()};
-}
-
-Controller::Route Controller::route_of(script::CursorMove move) const {
-  using script::CursorMove;
-  if (move == CursorMove::Travel) return Route::Travel;
-  if (move == CursorMove::Step || move == CursorMove::Aim || interpreter().break_met())
-    return Route::Steps;
-  // The step that made a condition true is news, unless that was the clock.
-  const bool skips =
-      move != CursorMove::Await || position() == 0 ||
-      scene::mark_of(timeline().action_before(position())).kind == scene::StepKind::Tick;
-  return skips ? Route::Skip : Route::Steps;
-}
-
-void Controller::moved(const Place& before, Route route, HeldMembers held) {
-  lab_player_.check_task_later();
-  scenario_panels_->follow_run();
-  // A world from a replaced timeline is no base for comparison: its entries would appear to be lost.
-  const bool is_another_run =
-      is_another_run_ || (before.position > 0 && timelines_ != interpreter().timelines());
-  const bool is_same_branch = timeline().branch() == before.branch;
-  const bool grown = forget_old_timeline() || !is_same_branch || branch().length() != before.length;
-  if (!grown && position() == before.position && route != Route::Travel) return;
-  if (grown) {
-    document().has_strayed = true;
-    document().redo_stack.clear();
-    index_.follow();
-  }
-  if (is_another_run) pinned_ = false;
-  if (!is_same_branch) earlier_subject_ = {0, 0};
-  forget_derived();
-  // A breakpoint often stops at a minor step, and the headline must be about the line that it links to.
-  const bool is_line_step = interpreter().lines().has_stepped();
-  narrates_exact_step_ = interpreter().break_met() || is_line_step;
-  is_stepping_ = is_stepping_ || is_line_step;
-  // The user asked to see a breakpoint's or a line's step, wherever it runs.
-  held_members_ = narrates_exact_step_ ? std::nullopt : held;
-  if (route == Route::Travel || is_line_step || is_another_run || position() <= before.position) {
-    show_step_alone();
-  } else {
-    show_steps_since(before, route);
-  }
-  has_other_requests_ =
-      is_another_run || !is_same_branch || has_request_since(timeline(), before.length);
-  if (is_outdated(selected())) {
-    selection_.drop_item();
-    announce_selection();
-  }
-  if (grown) notify(Change::History);
-  notify(Change::Cursor);
-}
-
-// Uses only the timeline, so that every route to a step and the saved run give the same screen.
-void Controller::show_step_alone() {
-  if (!pinned_) base_ = world_before(timeline());
-  explainer_->follow_cursor();
-}
-
-void Controller::show_steps_since(const Place& before, Route route) {
-  if (!pinned_) base_ = before.world;
-  const std::size_t from = timeline().branch() == before.branch ? before.position : branch().fork;
-  if (route == Route::Skip && position() > from + 1) skipped_from_ = from;
-  explainer_->follow_cursor();
-}
-
-// A key press must not act on a message that has since been delivered. Requests are numbered along their branch.
-bool Controller::is_outdated(const scene::Ref& item) const {
-  return item.kind == scene::Ref::Kind::Request ? has_other_requests_
-                                                : !scene::is_there(world(), item);
-}
-
-// A lab's next part and `compact --batch-limit` each replace the timeline of the current run.
-bool Controller::forget_old_timeline() {
-  const bool is_same = !std::exchange(is_another_run_, false);
-  if (is_same && timelines_ == interpreter().timelines()) return false;
-  document().draft.reset();
-  forget_timeline();
-  return true;
-}
-
-void Controller::forget_timeline() {
-  ++run_changes_;
-  held_members_.reset();
-  timelines_ = interpreter().timelines();
-  index_.reset();
-  earlier_subject_ = {0, 0};
-  explainer_->reset();
-}
-
-void Controller::forget_derived() {
-  narrates_exact_step_ = false;
-  skipped_from_.reset();
-  stepped_events_.reset();
-  cursor_narration_.reset();
-  index_.forget_checks();
 }
 
 // Acting in the past keeps the old future on its branch, and the user needs to know how to get back to it.
 void Controller::announce_branch() {
-  say(LineKind::Note, text("You acted at an earlier step, which started the branch {}. Ctrl+Z "
-                           "returns to the old one.",
-                           branch().name));
+  transcript_.say(LineKind::Note,
+                  text("You acted at an earlier step, which started the branch {}. Ctrl+Z "
+                       "returns to the old one.",
+                       branch().name));
 }
 
+bool Controller::change_run(const std::function<bool(const ProgressCallback& progress)>& edit) {
+  stepper_.end_play();
+  const PlaceBefore before = follower_.place();
+  become_busy();
+  const bool is_done = edit(progress_callback());
+  become_idle();
+  if (is_done) document().undo_stack.clear();
+  follower_.moved(before, CursorRoute::Travel);
+  switcher_.announce_runs();
+  return is_done;
+}
+
+void Controller::serve_clients() {
+  if (is_busy()) return;
+  const PlaceBefore before = follower_.place();
+  const std::vector<std::string> lines = poll_clients(session().interpreter());
+  for (const std::string& one : lines) transcript_.say(LineKind::Note, one);
+  follower_.moved(before);
+  switcher_.announce_runs();
+  if (!lines.empty()) notify(Change::Console);
+}
+
+// -- Going somewhere
+
+bool Controller::jump(std::size_t position) {
+  return execute(text("jump {}", position));
+}
+
+void Controller::scrub(std::size_t position) {
+  move_quietly(position, CursorRoute::Travel);
+}
+
+void Controller::replay_to(std::size_t position) {
+  move_quietly(position, CursorRoute::Steps);
+}
+
+void Controller::move_quietly(std::size_t position, CursorRoute route) {
+  if (is_busy() || position == this->position()) return;
+  const PlaceBefore before = follower_.place();
+  const std::string line = text("jump {}", std::min(position, branch().length()));
+  const auto jump = script::parse_command_text("", line);
+  if (!jump || session().execute(*jump, line).error) return;
+  follower_.set_stepping(true);
+  follower_.moved(before, route);
+}
+
+bool Controller::go_to_origin(const scene::Ref& ref) {
+  const auto origin = scene::origin_of(timeline(), ref);
+  return origin ? jump(*origin)
+                : transcript_.refuse(
+                      "The selected item was not created by any step up to the current one.");
+}
+
+std::string Controller::go_to_last_change(const scene::Ref& ref) {
+  const auto change = scene::last_change_of(timeline(), ref);
+  if (!change) transcript_.refuse("None of the recent steps changed the selected item.");
+  return change && jump(change->step) ? "changed " + joined(change->fields, " ") : "";
+}
+
+bool Controller::go_to_violation(std::size_t position) {
+  // In a student's Raft, the step that violates an invariant usually runs correct code.
+  if (const std::string command = explainer_->open_failure(position); !command.empty())
+    return execute(command);
+  if (!jump(position)) return false;
+  // The violating step is often a minor one, and the last narrated step may belong to a healthy member.
+  narrator_.report_exact_step();
+  const std::uint32_t owner =
+      position == 0 ? 0U : scene::mark_of(timeline().action_before(position)).owner;
+  // Unlike a selection, this lasts only until the next command.
+  select({});
+  if (owner != 0) view_members_.hold(std::array{owner, owner});
+  notify(Change::Cursor);
+  return true;
+}
+
+// -- The selection
+
 void Controller::select(const scene::Ref& ref) {
-  if (selection_.select(ref)) announce_selection();
+  if (selection_.select(ref)) follower_.announce_selection();
 }
 
 void Controller::follow_headline() {
-  held_members_.reset();
+  view_members_.hold({});
   selection_.select({});
-  announce_selection();
-}
-
-void Controller::announce_selection() {
-  explainer_->follow_selection(selected());
-  notify(Change::Selection);
+  follower_.announce_selection();
 }
 
 bool Controller::look_again(int by) {
   if (!selection_.move(by, world())) return false;
-  announce_selection();
+  follower_.announce_selection();
   return true;
 }
 
@@ -424,75 +311,46 @@ scene::Choices Controller::choices_for(const scene::Ref& item) const {
   return out;
 }
 
-bool Controller::go_to_origin(const scene::Ref& ref) {
-  const auto origin = scene::origin_of(timeline(), ref);
-  return origin ? jump(*origin)
-                : refuse("The selected item was not created by any step up to the current one.");
-}
-
-std::string Controller::go_to_last_change(const scene::Ref& ref) {
-  const auto change = scene::last_change_of(timeline(), ref);
-  if (!change) refuse("None of the recent steps changed the selected item.");
-  return change && jump(change->step) ? "changed " + joined(change->fields, " ") : "";
-}
-
-void Controller::set_detail(scene::StepGranularity detail) {
-  if (detail_ == detail) return;
-  detail_ = detail;
-  narrate_again();
-  notify(Change::Cursor);
-}
-
-void Controller::pin_base() {
-  pinned_ = true;
-  base_ = world();
-  notify(Change::Cursor);
-}
-
-void Controller::unpin_base() {
-  pinned_ = false;
-  base_ = world_before(timeline());
-  notify(Change::Cursor);
-}
-
 std::uint32_t Controller::shown_member() const {
   return chosen_member() != 0 ? chosen_member() : scene::default_member(world());
 }
 
-std::uint32_t Controller::member_for(scene::MemberTopic topic, const scene::Ref& selected,
-                                     std::uint32_t pinned) const {
-  scene::MemberChoice choice{pinned, selected};
-  if (pinned == 0 && held_members_)
-    choice.pinned = held_members_->at(static_cast<std::size_t>(topic));
-  if (explainer_->overrides_selection()) choice = {};
-  return scene::member_for(topic, cursor_narration().evidence, world(), choice);
+// -- Long work
+
+void Controller::become_busy(std::string description) {
+  work_.begin(std::move(description));
+  notify(Change::WorkBegan);
 }
 
-std::uint32_t Controller::offered_member(scene::MemberTopic topic, std::uint32_t shown) const {
-  const CursorNarration& headline = cursor_narration();
-  const narration::Evidence& evidence = headline.evidence;
-  if (headline.telling.sentence.rank == narration::Rank::Quiet || shown == evidence.compared_with)
-    return 0;
-  const std::uint32_t wanted = scene::member_for(topic, evidence, world());
-  // A view that the headline says nothing about has a default member, which is no better than the shown one.
-  const bool is_subject =
-      wanted == evidence.subject || (topic == scene::MemberTopic::Watchers &&
-                                     evidence.names(narration::NamedItem::Kind::Watcher));
-  return is_subject && wanted != shown ? wanted : 0;
+void Controller::become_idle() {
+  work_.end();
+  index_.resume();
+  lab_player_.check_task_later();
+  notify(Change::WorkEnded);
 }
 
-void Controller::offer_member(scene::Scene& scene, std::string_view view) const {
-  const scene::PictureRow* row = scene::find_picture_row(view);
-  if (row == nullptr || !row->of_one || view == kSideBySidePanel ||
-      !world().config().program.empty())
+void Controller::work(std::string description,
+                      const std::function<void(ProgressCallback progress_callback)>& act) {
+  become_busy(std::move(description));
+  act(progress_callback());
+  become_idle();
+}
+
+void Controller::advance_checks(std::size_t max_steps) {
+  if (!has_pending_checks()) return;
+  if (index_.unchecked_steps() == 0) {
+    if (index_.check_later_steps(max_steps)) notify(Change::History);
     return;
-  scene.offered_member = offered_member(row->topic, scene.member);
-  if (scene.offered_member == 0) return;
-  scene.evidence.compared_with = 0;
-  // A permission check belongs to the request, and is the same on every member.
-  std::erase_if(scene.evidence.items, [](const narration::NamedItem& one) {
-    return one.kind != narration::NamedItem::Kind::Permission;
-  });
+  }
+  if (!index_.check_steps(max_steps)) return;
+  if (scene::summarize_invariants(checks()).is_violated) explainer_->follow_cursor();
+  notify(Change::History);
+}
+
+std::string Controller::pending_checks_text() const {
+  if (!has_pending_checks()) return {};
+  return text("Checking invariants: {} left",
+              scene::counted(index_.unchecked_steps() + index_.unchecked_later_steps(), "step"));
 }
 
 }  // namespace orrery::gui

@@ -52,24 +52,24 @@ bool Controller::attempt(const std::vector<std::string>& lines) {
 }
 
 void Controller::roll_back(SavePoint point) {
-  std::string reason = std::move(error_message_);
+  const std::string reason = error_message();
   if (document().id != point.run) {
-    close_run(document().id, Unsaved::Discard);
+    switcher_.close_run(document().id, Unsaved::Discard);
   } else {
-    const Place before = place();
+    const PlaceBefore before = follower_.place();
     session() = std::move(point.session);
     document().undo_stack = std::move(point.undo_stack);
     document().saved = std::move(point.saved);
     document().replacement = std::move(point.replacement);
     if (point.lab && lesson() != nullptr) lesson()->engine.recorder() = std::move(*point.lab);
-    branched_ = false;
-    is_another_run_ = true;
-    moved(before);
+    follower_.forget_branching();
+    follower_.note_replaced_run();
+    follower_.moved(before);
     document().has_strayed = point.has_strayed;
-    announce_runs();
+    switcher_.announce_runs();
   }
-  error_message_ = "The run is unchanged, because this failed: " + reason;
-  say(LineKind::Error, error_message_);
+  transcript_.set_error("The run is unchanged, because this failed: " + reason);
+  transcript_.say(LineKind::Error, error_message());
   notify(Change::Console);
 }
 

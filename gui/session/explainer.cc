@@ -104,7 +104,7 @@ Result<explain::WhyQuestion> Explainer::choose_question() const {
   const sim::Timeline& timeline = host_.timeline();
   // Users select a member to keep the panels on it, and that says nothing about a later step.
   const bool is_pin = selected_.kind == scene::Ref::Kind::Member &&
-                      (selected_at_ != host_.stand() || host_.narrates_exact_step_);
+                      (selected_at_ != host_.stand() || host_.narrator().narrates_exact_step());
   if (const auto topic =
           is_pin || prefers_headline_ ? std::nullopt : scene::topic_of(timeline, selected_)) {
     if (auto question = explain::ask_why(timeline, *topic)) return question;
@@ -235,7 +235,7 @@ void Explainer::changed() {
   const bool is_beside = other_ && std::ranges::count(featured_, kSideBySidePanel) > 0;
   model_.shown_remedy = is_beside ? other_->switch_command() : "";
   offer_questions();
-  host_.cursor_narration_.reset();
+  host_.narrator().forget_headline();
   host_.notify(Controller::Change::Explanation);
 }
 
@@ -288,7 +288,7 @@ std::optional<std::size_t> Explainer::find_harm() {
   if (!answer.is_complete || answer.links.empty()) return answer.question.position;
   const std::size_t step = answer.links.back().step;
   harm_ = {{host_.branch().name, step}, host_.branch().length(), std::move(answer)};
-  host_.cursor_narration_.reset();
+  host_.narrator().forget_headline();
   return step;
 }
 

@@ -260,9 +260,9 @@ std::string Explainer::show_beside(const Replay& replay) {
     other = replay({.programs = options().programs, .progress_callback = progress_callback});
     if (other) side = std::make_unique<SideBySide>(host_, *other, answer, progress_callback);
   });
-  if (host_.work_.is_stopped() || !is_open_) return {};
+  if (host_.long_work().is_stopped() || !is_open_) return {};
   if (!other) {
-    host_.refuse(other.error().detail);
+    host_.transcript().refuse(other.error().detail);
     return {};
   }
   const explain::WhyLink& outcome = model_.answer.links.back();

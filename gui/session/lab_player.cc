@@ -26,7 +26,7 @@ bool LabPlayer::is_open() const {
 
 bool LabPlayer::continue_lab() {
   if (host_.is_busy() || !is_open() || lab().waits_for_answer() || lab().is_over()) return false;
-  if (host_.policy_.confirms_skipping_task && lab().task && !lab().task->may_be_left()) {
+  if (host_.policy().confirms_skipping_task && lab().task && !lab().task->may_be_left()) {
     engine().ask_to_skip_task();
     show_task();
     host_.notify(Controller::Change::Lab);
@@ -44,13 +44,13 @@ bool LabPlayer::continue_lab() {
 
 // The student has been in control since the question was asked, and stays where the search for its answer has led.
 bool LabPlayer::leave_question_for_task() {
-  const Controller::Place before = host_.place();
-  host_.error_message_.clear();
+  const PlaceBefore before = host_.follower().place();
+  host_.transcript().clear_error();
   lab().question.reset();
   lab().answer.reset();
   hand_over();
   ++lab().text_counter;
-  host_.arrive(before);
+  host_.follower().arrive(before);
   return true;
 }
 
@@ -64,16 +64,16 @@ bool LabPlayer::begin_part(std::size_t part, std::vector<std::size_t> missing) {
 
 // Plays the script up to its next text, question or task. With `part`, it first plays all that precedes that part.
 bool LabPlayer::play_lab_until(std::optional<std::size_t> part) {
-  const Controller::Place before = host_.place();
+  const PlaceBefore before = host_.follower().place();
   const std::size_t part_before = lab().at;
-  host_.leave_behind();
+  host_.follower().leave_behind();
   // Only playing on extends the timeline. A task may have branches from before `again`, and an earlier part has fewer
   // steps.
   if (lab().task || (part && *part <= lab().at && lab().text_counter > 0)) {
     host_.document().undo_stack.clear();
-    host_.is_another_run_ = true;
+    host_.follower().note_replaced_run();
   }
-  host_.error_message_.clear();
+  host_.transcript().clear_error();
   lesson().owes_verdict = !part && lab().answer;
   lab().question.reset();
   lab().answer.reset();
@@ -83,9 +83,9 @@ bool LabPlayer::play_lab_until(std::optional<std::size_t> part) {
   host_.become_idle();
   const bool opens_lab = lab().text_counter == 0;
   ++lab().text_counter;
-  host_.arrive(before);
+  host_.follower().arrive(before);
   // The commands that set up a part are not news to the student. Later parts get this from their new timeline.
-  if (opens_lab && !host_.pinned_) host_.unpin_base();
+  if (opens_lab && !host_.narrator().has_pinned_base()) host_.narrator().unpin_base();
   if (part || lab().at != part_before) host_.select({});
   return true;
 }
@@ -103,8 +103,8 @@ bool LabPlayer::play_next_scene() {
 }
 
 bool LabPlayer::stop_telling(const Error& why) {
-  host_.say(LineKind::Error, why.detail);
-  host_.error_message_ = why.detail;
+  host_.transcript().say(LineKind::Error, why.detail);
+  host_.transcript().set_error(why.detail);
   lab().narration_text = "The scenario stopped; the console shows the reason.";
   lab().over = lesson().stepping == Stepping::Script;
   lab().is_part_over = true;
@@ -137,8 +137,8 @@ bool LabPlayer::show_scene(const course::LabScene& scene) {
   if (is_setup && course::is_command(scene.command.body, {"quietly", "task", "reveal"}))
     return true;
   if (hidden_faults().until == 0 && !course::is_silent(scene.command.body))
-    host_.say(LineKind::Command, scene.line);
-  host_.show(scene.outcome);
+    host_.transcript().say(LineKind::Command, scene.line);
+  host_.transcript().show(scene.outcome);
   return true;
 }
 
@@ -155,7 +155,7 @@ bool LabPlayer::turn_page() {
   }
   lab().done = engine().done();
   // The verdict on an answer belongs beside the cluster that it is about.
-  if (lab().shows_way || lesson().owes_verdict || host_.policy_.pauses_after_taskless_part) {
+  if (lab().shows_way || lesson().owes_verdict || host_.policy().pauses_after_taskless_part) {
     lab().is_part_over = true;
     return false;
   }
@@ -199,7 +199,7 @@ void LabPlayer::hand_over() {
   if (!lab().earlier.empty()) lab().earlier.pop_back();
   lab().shows_way = false;
   lab().is_part_over = false;
-  host_.left_.reset();
+  host_.follower().forget_left_run();
   check_task_later();
 }
 
@@ -212,32 +212,32 @@ void LabPlayer::show_task() {
 
 bool LabPlayer::begin_task_again() {
   if (host_.is_busy() || !is_open() || (!lab().task && !lab().shows_way)) return false;
-  const Controller::Place before = host_.place();
-  host_.error_message_.clear();
+  const PlaceBefore before = host_.follower().place();
+  host_.transcript().clear_error();
   host_.explainer().close();
-  host_.keep_lab_work(host_.session());
-  host_.is_another_run_ = true;
+  host_.switcher().keep_lab_work(host_.session());
+  host_.follower().note_replaced_run();
   engine().again();
   hand_over();
   lab().question.reset();
   lab().answer.reset();
-  host_.arrive(before);
-  host_.starts_over_ = true;
+  host_.follower().arrive(before);
+  host_.follower().note_restart();
   return true;
 }
 
 bool LabPlayer::show_way() {
   if (host_.is_busy() || !lab().task) return false;
   if (const auto given_up = engine().give_up(); !given_up)
-    return host_.refuse(given_up.error().detail);
+    return host_.transcript().refuse(given_up.error().detail);
   keep_record();
-  host_.keep_lab_work(host_.session());
-  host_.runs_.forget_saved();
+  host_.switcher().keep_lab_work(host_.session());
+  host_.run_list().forget_saved();
   engine().play_rest();
   lab().task.reset();
   lab().shows_way = true;
   lab().narration_text.clear();
-  host_.is_another_run_ = true;
+  host_.follower().note_replaced_run();
   return play_lab_until({});
 }
 

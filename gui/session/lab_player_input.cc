@@ -11,22 +11,22 @@ std::optional<bool> LabPlayer::take_input(const script::Command& command) {
   const script::Arguments* answer = script::arguments_of(command.body, "answer");
   if (answer != nullptr && lab().waits_for_answer()) {
     if (take_answer(answer->text("TEXT"))) return true;
-    host_.complain({Errc::InvalidArgument, lab().malformed});
+    host_.transcript().complain({Errc::InvalidArgument, lab().malformed});
     return false;
   }
   if (answer != nullptr && lab().has_points) {
-    host_.complain({Errc::InvalidState, "no question is waiting for an answer"});
+    host_.transcript().complain({Errc::InvalidState, "no question is waiting for an answer"});
     return false;
   }
   if (course::is_command(command.body, {"hint"})) {
     if (!show_hint()) return false;
-    host_.say(LineKind::Note,
-              text("Hint {} of {}: {}", lab().hints.size(), lab().hint_count, lab().hints.back()));
+    host_.transcript().say(LineKind::Note, text("Hint {} of {}: {}", lab().hints.size(),
+                                                lab().hint_count, lab().hints.back()));
     return true;
   }
   const auto allowed = lab().is_over() && !lab().task ? Result<void>() : engine().admit(command);
   if (allowed) return std::nullopt;
-  host_.complain(allowed.error());
+  host_.transcript().complain(allowed.error());
   return false;
 }
 
@@ -52,8 +52,8 @@ void LabPlayer::show_answer() {
   lab().malformed.clear();
   if (script::is_right(question.ask, answer)) ++lab().right;
   if (question.is_repeated) {
-    host_.say(LineKind::Note,
-              "You have answered this question before, and your first answer counts.");
+    host_.transcript().say(LineKind::Note,
+                           "You have answered this question before, and your first answer counts.");
   }
 }
 
@@ -99,7 +99,8 @@ std::string LabPlayer::struggle() const {
 
 bool LabPlayer::show_hint() {
   if (host_.is_busy() || !is_open()) return false;
-  if (const auto taken = engine().take_hint(); !taken) return host_.refuse(taken.error().detail);
+  if (const auto taken = engine().take_hint(); !taken)
+    return host_.transcript().refuse(taken.error().detail);
   keep_record();
   show_task();
   host_.notify(Controller::Change::Lab);

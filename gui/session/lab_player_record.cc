@@ -15,13 +15,13 @@ void LabPlayer::after_command(const script::Command& command, const script::Outc
   if (const auto* guidance = get_if<script::Guidance>(&outcome.demand))
     pending_guidance_ = *guidance;
   if (!is_open() || pending_guidance_) return;
-  engine().after_command(command, host_.work_.is_stopped());
+  engine().after_command(command, host_.long_work().is_stopped());
   if (lab().task) lab().task->is_left = engine().task()->is_left;
 }
 
 void LabPlayer::keep_record() {
   const auto kept = is_open() ? engine().save() : Result<void>();
-  if (!kept) host_.say(LineKind::Error, kept.error().detail);
+  if (!kept) host_.transcript().say(LineKind::Error, kept.error().detail);
 }
 
 void LabPlayer::add_record(const course::LabRecord& other) {
@@ -80,9 +80,9 @@ bool LabPlayer::look_back(std::size_t part, std::size_t step) {
                                       .record()
                                       .of_edition(engine().lab().edition())
                                       .attempt(part, is_graded ? lesson().graded[part].attempt : 0);
-  const Controller::Place before = host_.place();
-  host_.leave_behind();
-  host_.is_another_run_ = true;
+  const PlaceBefore before = host_.follower().place();
+  host_.follower().leave_behind();
+  host_.follower().note_replaced_run();
   host_.become_busy();
   bool goes_on = enter_part(part);
   while (goes_on && engine().lab().has_next_scene()) {
@@ -98,7 +98,7 @@ bool LabPlayer::look_back(std::size_t part, std::size_t step) {
   if (goes_on && !is_asking) hand_over();
   host_.become_idle();
   ++lab().text_counter;
-  host_.arrive(before);
+  host_.follower().arrive(before);
   host_.select({});
   if (goes_on && step > 0) host_.scrub(step);
   // The hints that were open are open again, and so is their warning of a dead end.

@@ -80,8 +80,8 @@ std::uint32_t missed_member(const Controller& controller, const ShownPanels& sho
   const scene::PictureRow* row = scene::find_picture_row(panel);
   if (row == nullptr || !row->of_one) return 0;
   const bool is_store = row->topic == scene::MemberTopic::Store;
-  return controller.offered_member(row->topic,
-                                   is_store ? shown.member : controller.member_for(row->topic));
+  return controller.view_members().offered_member(
+      row->topic, is_store ? shown.member : controller.view_members().member_for(row->topic));
 }
 
 std::string framed_panel(const Controller& controller, const ShownPanels& shown,

@@ -43,7 +43,9 @@ void RunIndex::defer_summary() {
     is_slice_skipped_ = host_.is_busy();
     if (is_slice_skipped_) return;
     follow_summary();
-    if (!is_slice_due_) host_.follow_summary();
+    if (is_slice_due_) return;
+    host_.narrator().narrate_again();
+    host_.notify(Controller::Change::History);
   });
 }
 

@@ -1,6 +1,5 @@
-// Writes the `view` lines of a run, and shows the same again when it is opened or the user returns to it: the headline,
-// the answer of Why? and side by side. core/debugger/script/console/runs/FORMAT.md lists the lines. They name
-// things, and none of their text is executed.
+#include "gui/session/saved_view.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -26,43 +25,49 @@ bool runs_own_code(const sim::World& world) {
 
 }  // namespace
 
-// The headline's line comes last, because asking moves the cursor. It is left out if the step alone gets the same
-// headline, so that most runs stay in format 1.
-std::vector<script::RecordedProbe> Controller::view_lines() const {
+// The headline's line comes last, because asking moves the cursor.
+std::vector<script::RecordedProbe> view_lines(const Controller& host) {
   std::vector<script::RecordedProbe> out;
-  if (!runs_own_code(world())) explainer_->add_view_lines(out);
-  if (cursor_narration().telling.sentence.text != narrate_step_alone().telling.sentence.text) {
-    const std::string base = text("{}", std::min<std::size_t>(base_.steps(), position()));
-    if (narrates_exact_step_) out.push_back(view_line("exact", base));
-    if (skipped_from_) out.push_back(view_line("since", text("{}", *skipped_from_)));
-    if (stepped_events_ == 0U) out.push_back(view_line("waiting", base));
-  }
+  if (!runs_own_code(host.world())) host.explainer().add_view_lines(out);
+  host.narrator().add_view_lines(out);
   return out;
 }
 
-void Controller::restore_view(const std::vector<script::RecordedProbe>& lines) {
+void restore_view(Controller& host, const std::vector<script::RecordedProbe>& lines) {
   if (lines.empty()) return;
-  const std::size_t saved_at = position();
+  const std::size_t saved_at = host.position();
   for (const script::RecordedProbe& line : lines) {
     const bool is_restored =
-        restore_headline(line.label, line.text) ||
-        (!runs_own_code(world()) && explainer_->restore(line.label, line.text));
-    scrub(saved_at);
+        host.narrator().restore_headline(line.label, line.text) ||
+        (!runs_own_code(host.world()) && host.explainer().restore(line.label, line.text));
+    host.scrub(saved_at);
     if (is_restored || line.line == 0) continue;
-    note(text("Line {} of the saved run does not fit it, and was left out: view {}", line.line,
-              excerpt(line.label + " " + line.text)));
+    host.transcript().note(
+        text("Line {} of the saved run does not fit it, and was left out: view {}", line.line,
+             excerpt(line.label + " " + line.text)));
   }
-  cursor_narration_.reset();
-  notify(Change::Cursor);
+  host.narrator().forget_headline();
+  host.notify(FrontEnd::Change::Cursor);
 }
 
-bool Controller::restore_headline(std::string_view name, std::string_view words) {
+// There is no line if the step alone gets the same headline, so that most runs stay in format 1.
+void Narrator::add_view_lines(std::vector<script::RecordedProbe>& out) const {
+  if (cursor_narration().telling.sentence.text == narrate_step_alone().telling.sentence.text)
+    return;
+  const std::string base = text("{}", std::min<std::size_t>(base_.steps(), host_.position()));
+  if (narrates_exact_step_) out.push_back(view_line("exact", base));
+  if (skipped_from_) out.push_back(view_line("since", text("{}", *skipped_from_)));
+  if (stepped_events_ == 0U) out.push_back(view_line("waiting", base));
+}
+
+bool Narrator::restore_headline(std::string_view name, std::string_view words) {
   const std::size_t step = whole_number<std::size_t>(words).value_or(SIZE_MAX);
-  if (step > position() || (name != "exact" && name != "since" && name != "waiting")) return false;
+  if (step > host_.position() || (name != "exact" && name != "since" && name != "waiting"))
+    return false;
   if (name == "exact") narrates_exact_step_ = true;
   if (name == "waiting") stepped_events_ = 0;
-  if (name == "since" && step + 1 < position()) skipped_from_ = step;
-  base_ = sim::Timeline(timeline()).world_at(step);
+  if (name == "since" && step + 1 < host_.position()) skipped_from_ = step;
+  base_ = sim::Timeline(host_.timeline()).world_at(step);
   return true;
 }
 

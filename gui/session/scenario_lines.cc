@@ -161,7 +161,8 @@ void ScenarioLinesPanel::apply(const PanelAction& action) {
   const std::string& verb = action.verb;
   if (const auto top = action.number("top")) model_.top = *top - 1;
   if (verb == "undo" || verb == "redo" || verb == "replay") {
-    if (run_edit("scenario " + verb) && verb == "undo") host_.note("The last edit is undone.");
+    if (run_edit("scenario " + verb) && verb == "undo")
+      host_.transcript().note("The last edit is undone.");
   } else if (verb == "cancel") {
     model_.draft.reset();
   } else if (verb == "add" || verb == "paste") {
@@ -276,7 +277,7 @@ void ScenarioLinesPanel::fix_draft(std::size_t index, std::string_view typed) {
   lines.insert(lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(index)), paste.lines.begin(),
                paste.lines.end());
   const std::string left_out = joined(paste.notes, "; ");
-  if (!left_out.empty()) host_.note(left_out);
+  if (!left_out.empty()) host_.transcript().note(left_out);
   std::vector<std::string> texts;
   for (const script::PastedLine& line : lines) {
     if (!line.error.empty()) return;

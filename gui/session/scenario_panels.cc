@@ -61,7 +61,8 @@ void ScenarioPanels::prepare_for(std::string_view typed) {
 void ScenarioPanels::enter_run() {
   looked_at_.reset();
   lines_.reset();
-  std::erase_if(maps_, [&](const auto& one) { return host_.runs_.find(one.first) == nullptr; });
+  std::erase_if(maps_,
+                [&](const auto& one) { return host_.run_list().find(one.first) == nullptr; });
   map_ = &maps_.try_emplace(host_.document().id, host_, lines_).first->second;
 }
 

@@ -20,7 +20,7 @@ bool OutcomeMapPanel::preview(scenario::UserLines lines, std::size_t fault) {
   });
   if (!is_done) return false;
   tried_ ? scenario().join_last_edits()
-         : host_.note("Played again with a fault. Scenario has the new results.");
+         : host_.transcript().note("Played again with a fault. Scenario has the new results.");
   tried_ = {.lines = without_asides(scenario().lines())};
   added_ = {.id = tried_->lines[fault].id,
             .stamp = lines_.stamp(),
@@ -58,7 +58,7 @@ void OutcomeMapPanel::try_fault(const outcomes::AddedFault& fault, std::size_t c
                           result_of(subject, scenario().witnessed(host_.interpreter())).text);
   lines_.select(subject.id);
   host_.scrub(added_->position);
-  host_.narrate_again();
+  host_.narrator().narrate_again();
 }
 
 void OutcomeMapPanel::find(outcomes::OutcomeQuery query) {
@@ -97,7 +97,7 @@ void OutcomeMapPanel::preview_find(std::size_t index) {
   added_->result = words.window;
   lines_.follow_run();
   host_.scrub(added_->position);
-  host_.narrate_again();
+  host_.narrator().narrate_again();
 }
 
 void OutcomeMapPanel::discard_fault() {

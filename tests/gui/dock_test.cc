@@ -249,7 +249,7 @@ TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
 
 TEST(Debugger, PerMemberPanelsShowAndNameTheSelectedMember) {
   WindowDriver driver(QSize(1920, 1080));
-  driver.session().begin_again();
+  driver.session().files().begin_again();
   for (const QString& line :
        {u"until leader != none"_s, u"put hello world1"_s,
         u"watch a --prefix --via n1 --client c2 &"_s, u"watch b --prefix --via n2 --client c3 &"_s,
@@ -273,7 +273,7 @@ TEST(Debugger, PerMemberPanelsShowAndNameTheSelectedMember) {
                              QRectF(QPointF(), viewport_size));
       scene.member = no;
       scene.is_at_rest = panel->is_at_rest();
-      driver.session().offer_member(scene, row.name);
+      driver.session().view_members().offer_member(scene, row.name);
       labels[name].insert(q(panel->picture().text_twin()));
       EXPECT_EQ(panel->picture().text_twin(), row.draw(driver.session(), scene).text_twin())
           << row.name << " of n" << no;

@@ -179,7 +179,7 @@ void transition_frames(benchmark::State& state, const Scene& scene) {
   for (auto _ : state) {
     double before = work_done();
     if (firsts.size() % 4 == 3) {
-      person.session().back();
+      person.session().stepper().back();
     } else {
       person.click(person.window().tools().step());
     }
@@ -305,7 +305,7 @@ void panels_of_much(benchmark::State& state) {
       state.counters[panel + "_open_ms"] = timed([&] { window.shell().raise_panel(name); });
       std::vector<double> steps;
       steps.reserve(10);
-      for (int i = 0; i < 10; ++i) steps.push_back(timed([&] { session.step(); }));
+      for (int i = 0; i < 10; ++i) steps.push_back(timed([&] { session.stepper().step(); }));
       state.counters[panel + "_step_ms"] = quantile(steps, 0.5);
     }
   }

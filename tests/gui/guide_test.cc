@@ -753,12 +753,13 @@ TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep)
   EXPECT_TRUE(banner->witness().startsWith(u"on n1, the compaction at 3 removed"_s))
       << banner->witness().toStdString();
   const QString shorter = folder.filePath(u"shorter.crank"_s);
-  const RunId original = driver.session().current_run().id;
+  const RunId original = driver.session().switcher().current_run().id;
   driver.click(banner->shorter());
-  ASSERT_NE(driver.session().current_run().id, original) << banner->witness().toStdString();
+  ASSERT_NE(driver.session().switcher().current_run().id, original)
+      << banner->witness().toStdString();
   ASSERT_TRUE(is_seen(banner)) << "the shrunk run violates it too";
   ASSERT_TRUE(banner->save(shorter)) << banner->witness().toStdString();
-  ASSERT_TRUE(driver.session().switch_run(original));
+  ASSERT_TRUE(driver.session().switcher().switch_run(original));
   WindowDriver::settle();
   Session again;
   ASSERT_TRUE(again.open(shorter));

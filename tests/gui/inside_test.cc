@@ -69,7 +69,7 @@ TEST(MemberDetailViews, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize
 
 TEST(MemberDetailViews, SteppingInTheStorageViewStopsAtWalWritesAppliesAndPageWritesAndSyncs) {
   WindowDriver driver;
-  driver.session().begin_again();
+  driver.session().files().begin_again();
   play(driver.session());
   driver.press(Qt::Key_4, Qt::ControlModifier);
   QStringList kinds;

@@ -256,7 +256,7 @@ TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
     ASSERT_TRUE(driver.session().execute(q(line)));
   }
   ASSERT_TRUE(driver.session().execute(u"eject n1 "_s + data));
-  driver.session().begin_again();
+  driver.session().files().begin_again();
   ASSERT_TRUE(driver.window().open(run)) << driver.window().notices().text().toStdString();
   EXPECT_EQ(driver.world(), before);
   ASSERT_TRUE(driver.window().open(data)) << driver.window().notices().text().toStdString();

@@ -60,11 +60,12 @@ Json next_steps_json(const sim::World& world) {
 Json members_shown_json(const PageSession& session, const Json& question) {
   const scene::Ref selected = ref_of(question.value("chosen", Json()));
   const std::uint32_t pinned = question.value("pinned", 0U);
-  Json out{{"server-log", session.member_for(scene::MemberTopic::Store, selected, pinned)}};
+  Json out{{"server-log",
+            session.view_members().member_for(scene::MemberTopic::Store, selected, pinned)}};
   // A program's lines are few, and are read across members.
   if (!session.world().config().program.empty()) out["server-log"] = pinned;
   for (const scene::PictureRow& row : scene::picture_rows())
-    out[row.name] = session.member_for(row.topic, selected, pinned);
+    out[row.name] = session.view_members().member_for(row.topic, selected, pinned);
   return out;
 }
 
@@ -185,11 +186,11 @@ Json source_action(PageSession& session, const Json& question) {
 }
 
 Json source_link(PageSession& session, const Json& /*question*/) {
-  const scene::SourceLink link = session.headline_source();
+  const scene::SourceLink link = session.narrator().headline_source();
   return {{"text", link.text},
-          {"label", session.headline_source_label(link)},
+          {"label", session.narrator().headline_source_label(link)},
           {"tooltip", link.tooltip},
-          {"step", session.headline_source_step()},
+          {"step", session.narrator().headline_source_step()},
           {"section", gui::section_about(link.path)}};
 }
 

@@ -22,8 +22,8 @@ Json text_or_error(const Result<std::string>& made) {
 
 // The page downloads the text under "name".
 Json save_document(PageSession& session, const Json& question) {
-  const Result<std::string> saved = session.saved_text();
-  if (saved) session.note_saved(question.at("name").get<std::string>());
+  const Result<std::string> saved = session.files().saved_text();
+  if (saved) session.files().note_saved(question.at("name").get<std::string>());
   return text_or_error(saved);
 }
 
@@ -32,14 +32,16 @@ Json save_document(PageSession& session, const Json& question) {
 Json draft_document(PageSession& session, const Json& question) {
   const auto id = question.at("id").get<gui::RunId>();
   if (session.scenario_panels().has_preview(id)) return {{"preview", true}};
-  return {{"text", session.draft(id, std::numeric_limits<std::size_t>::max()).value_or("")}};
+  return {
+      {"text", session.files().draft(id, std::numeric_limits<std::size_t>::max()).value_or("")}};
 }
 
 Json script_document(PageSession& session, const Json& question) {
   const auto violation = question.value("violation", std::size_t{0});
   if (violation == 0) {
     const std::string file = "saved-script.crank";
-    return text_or_error(session.write_script(file).map([&] { return page_files()[file]; }));
+    return text_or_error(
+        session.files().write_script(file).map([&] { return page_files()[file]; }));
   }
   Result<std::string> made;
   session.work("Writing the script.", [&](const ProgressCallback& progress) {
@@ -53,8 +55,8 @@ Json script_document(PageSession& session, const Json& question) {
 
 Json run_summaries(PageSession& session, const Json& /*question*/) {
   Json summaries = Json::array();
-  for (const gui::OpenRun& one : session.open_runs())
-    summaries.push_back(session.describe_run(one.id));
+  for (const gui::OpenRun& one : session.switcher().open_runs())
+    summaries.push_back(session.switcher().describe_run(one.id));
   return {{"summaries", std::move(summaries)}};
 }
 
@@ -78,21 +80,21 @@ Json branch_list(PageSession& session, const Json& /*question*/) {
 // Inside a lab, `load` would replace the lab's own world.
 Result<void> load_beside(PageSession& session, const std::string& path) {
   const bool is_in_lab = session.lab().is_open();
-  if (is_in_lab) session.begin_again();
-  const gui::RunId blank = session.current_run().id;
+  if (is_in_lab) session.files().begin_again();
+  const gui::RunId blank = session.switcher().current_run().id;
   if (session.execute("load " + script::word_text(path))) {
     if (!path.ends_with(".crank")) session.scenario_panels().open_for_saved_run();
     return {};
   }
   const std::string why = session.error_message();
-  if (is_in_lab) session.close_run(blank, gui::Unsaved::Discard);
+  if (is_in_lab) session.switcher().close_run(blank, gui::Unsaved::Discard);
   return fail(Errc::InvalidArgument, why);
 }
 
 // Opens a script of the museum at its harm.
 Result<void> open_bug(PageSession& session, const std::string& path) {
   auto opened = load_beside(session, path);
-  if (opened) session.play_to_harm();
+  if (opened) session.files().play_to_harm();
   return opened;
 }
 
@@ -109,7 +111,7 @@ std::span<const FactRow> document_facts() {
 
 Json open_runs_json(const PageSession& session) {
   Json out = Json::array();
-  for (const gui::OpenRun& one : session.open_runs()) {
+  for (const gui::OpenRun& one : session.switcher().open_runs()) {
     out.push_back({{"id", one.id},
                    {"name", one.name},
                    {"edited", one.is_edited},
@@ -123,7 +125,7 @@ Result<void> change_runs(PageSession& session, const Json& question) {
   const auto operation = question.at("do").get<std::string>();
   const auto id = question.value("id", gui::RunId{0});
   const auto path = question.value("path", std::string());
-  if (operation == "recover") return session.recover(path);
+  if (operation == "recover") return session.files().recover(path);
   if (operation == "open") return load_beside(session, path);
   if (operation == "bug") return open_bug(session, path);
   if (operation == "story") {
@@ -132,15 +134,15 @@ Result<void> change_runs(PageSession& session, const Json& question) {
     });
   }
   if (operation == "explore") {
-    session.explore();
+    session.files().explore();
     if (question.value("rewind", false)) session.scrub(gui::before_last_put(session.branch()));
   } else if (operation == "new") {
-    session.begin_again();
+    session.files().begin_again();
   } else if (operation != "switch" && operation != "close") {
     return fail(Errc::InvalidArgument,
                 "`do` must be explore, new, open, bug, story, recover, switch or close");
-  } else if (!(operation == "switch" ? session.switch_run(id)
-                                     : session.close_run(id, gui::Unsaved::Discard))) {
+  } else if (!(operation == "switch" ? session.switcher().switch_run(id)
+                                     : session.switcher().close_run(id, gui::Unsaved::Discard))) {
     return fail(Errc::NotFound, text("no open run has the id {}", id));
   }
   return {};

@@ -233,7 +233,7 @@ Json open(PageSession& session, const Json& question) {
   session.lab_player().keep_record();
   const std::string file = found->record_name() + ".json";
   if (!record.empty()) page_files()[file] = record;
-  const auto opened = session.open_lab(found->folder, gui::Stepping::Reader, file);
+  const auto opened = session.files().open_lab(found->folder, gui::Stepping::Reader, file);
   if (!opened) return {{"error", opened.error().detail}};
   const std::vector<bool>& done = session.lab().done;
   const auto first_open = static_cast<std::size_t>(std::ranges::find(done, false) - done.begin());
@@ -306,7 +306,8 @@ Json lab_answer(PageSession& session, const Json& question) {
   }
   if (operation == "leave") {
     // Steps that are not in the record keep the lab open.
-    if (!session.close_run(session.current_run().id)) session.begin_again();
+    if (!session.switcher().close_run(session.switcher().current_run().id))
+      session.files().begin_again();
     return nullptr;
   }
   return lab_state_json(session);

@@ -18,7 +18,7 @@ PageSession::PageSession()
     : Controller({.confirms_skipping_task = false,
                   .undo_reopens_last_run = false,
                   .pauses_after_taskless_part = true}) {
-  set_detail(scene::StepGranularity::Student);
+  narrator().set_detail(scene::StepGranularity::Student);
   lab_player().keep_records();
 }
 
@@ -44,7 +44,7 @@ void PageSession::print(gui::LineKind kind, const std::string& text) {
 void PageSession::notify(Change change) {
   if (change != Change::Cursor) return;
   const bool is_new_run = std::exchange(viewed_run_, runs()) != runs();
-  const char* const in_same_run = holds_views() ? "hold" : "follow";
+  const char* const in_same_run = view_members().holds_views() ? "hold" : "follow";
   for (auto& [panel, state] : view_states_) {
     // A click in the map moves the cursor, and its rows must stay under the pointer.
     if (is_new_run || panel != gui::kOutcomesPanel)

@@ -42,7 +42,7 @@ class PageSession : public gui::Controller {
   // The filter, zoom and scroll position of the panel with this name.
   scene::ViewState& view_state(const std::string& panel) { return view_states_[panel]; }
   scene::SourceWorkspace& source() {
-    source_.follow_headline(headline_source_step());
+    source_.follow_headline(narrator().headline_source_step());
     return source_;
   }
   scene::FormMemory& form_memory() { return form_memory_; }

@@ -28,7 +28,7 @@ namespace {
 
 Json smaller(PageSession& session, const Json&) {
   Json out = Json::array();
-  for (const gui::SmallerStep& one : session.smaller_steps()) {
+  for (const gui::SmallerStep& one : session.narrator().smaller_steps()) {
     out.push_back({{"step", one.position}, {"words", one.description}});
   }
   return {{"smaller", std::move(out)}};

@@ -46,7 +46,7 @@ Json narration_json(PageSession& session) {
   Json out = sentence_json(cursor_narration.telling.sentence);
   out["more"] = std::move(more);
   out["step"] = cursor_narration.position;
-  out["moment"] = session.headline_moment();
+  out["moment"] = session.narrator().headline_moment();
   out["smaller"] = cursor_narration.smaller;
   out["offers"] = Json::array();
   for (const gui::HeadlineOffer& one : cursor_narration.offers)
@@ -130,18 +130,19 @@ Json attempt(PageSession& session, const Json& question) {
 
 Json step(PageSession& session, const Json& question) {
   if (question.value("to", std::string()) == "landmark") {
-    session.step_to(narration::Rank::Landmark);
+    session.stepper().step_to(narration::Rank::Landmark);
   } else {
-    session.step();
+    session.stepper().step();
   }
   return stand_json(session);
 }
 
 // One tick of Play. "goes_on" is false at a breakpoint, and "wait" is the time until the next tick in milliseconds.
 Json tick(PageSession& session, const Json& question) {
-  session.play_pace().set_speed(question.value("speed", gui::kNormalPlaySpeed));
-  const std::optional<int> wait = session.play_tick(question.value("end", std::size_t{SIZE_MAX}));
-  session.end_play();
+  session.stepper().play_pace().set_speed(question.value("speed", gui::kNormalPlaySpeed));
+  const std::optional<int> wait =
+      session.stepper().play_tick(question.value("end", std::size_t{SIZE_MAX}));
+  session.stepper().end_play();
   Json out = stand_json(session);
   out["goes_on"] = wait.has_value();
   out["wait"] = wait.value_or(0);
@@ -154,7 +155,8 @@ Json granularity(PageSession& session, const Json& question) {
   if (found == kGranularityNames.end()) {
     return {{"error", "size must be notable, event, change, storage or phase"}};
   }
-  session.set_detail(static_cast<scene::StepGranularity>(found - kGranularityNames.begin()));
+  session.narrator().set_detail(
+      static_cast<scene::StepGranularity>(found - kGranularityNames.begin()));
   return stand_json(session);
 }
 
@@ -166,12 +168,12 @@ Json runs(PageSession& session, const Json& question) {
 }
 
 Json back(PageSession& session, const Json& question) {
-  session.back();
+  session.stepper().back();
   return stand_json(session);
 }
 
 Json undo(PageSession& session, const Json&) {
-  session.undo();
+  session.stepper().undo();
   return stand_json(session);
 }
 

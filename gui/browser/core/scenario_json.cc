@@ -14,7 +14,7 @@ Json scenario_action(PageSession& session, const Json& question) {
   const auto action = question.at("action").get<std::string>();
   if (action == "advance") panels.advance();
   if (action == "escape") panels.escape();
-  if (action == "redo" && panels.is_offered()) session.redo();
+  if (action == "redo" && panels.is_offered()) session.stepper().redo();
   panels.apply(action);
   Json out = scenario_json(session);
   if (action == gui::kCopyScenarioAction) out["script"] = panels.script();

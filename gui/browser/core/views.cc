@@ -47,8 +47,8 @@ std::uint32_t member_of(const PageSession& session, const Json& question) {
   std::uint32_t wanted = question.value("member", 1U);
   const scene::PictureRow* row = scene::find_picture_row(question.at("view").get<std::string>());
   if (row != nullptr && question.contains("pinned")) {
-    wanted = session.member_for(row->topic, ref_of(question.value("chosen", Json())),
-                                question.at("pinned").get<std::uint32_t>());
+    wanted = session.view_members().member_for(row->topic, ref_of(question.value("chosen", Json())),
+                                               question.at("pinned").get<std::uint32_t>());
   }
   return std::clamp(wanted, 1U, std::max(members, 1U));
 }
@@ -75,7 +75,7 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   scene.hides_commit = session.lab_player().hides_commit();
   scene.hidden_faults = session.lab_player().hidden_faults();
   session.explainer().complete(scene, view);
-  if (question.contains("pinned")) session.offer_member(scene, view);
+  if (question.contains("pinned")) session.view_members().offer_member(scene, view);
   scene.metrics = measurer.metrics();
   scene.viewport_size = viewport_size;
   scene.visible = scene::Rect({}, viewport_size);

@@ -95,7 +95,8 @@ void ViolationBanner::shrink() {
     run = shrunk_run(session_->timeline(), since_, progress_callback);
   });
   if (!run) return witness_->setText(q(run.error().detail));
-  session_->open_beside(*std::move(run), "Shrunk " + session_->current_run().name);
+  session_->files().open_beside(*std::move(run),
+                                "Shrunk " + session_->switcher().current_run().name);
 }
 
 void ViolationBanner::ask_for_file() {

@@ -267,7 +267,7 @@ void ConsolePanel::restyle() {
 // A hidden transcript is written when it opens, because one click can print hundreds of lines.
 void ConsolePanel::follow_console() {
   const std::size_t count = session_->console().size();
-  const RunId run = session_->current_run().id;
+  const RunId run = session_->switcher().current_run().id;
   if (std::exchange(current_run_, run) != run) first_of_run_ = known_;
   // What a lab prints when it moves on is not the result of the student's last command.
   const std::size_t page = session_->lab().has_points ? session_->lab().text_counter : 0;

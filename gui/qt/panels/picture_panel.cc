@@ -97,7 +97,7 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWid
     cursor_moved_ = true;
     // A click in the map moves the cursor, and its rows must stay under the pointer.
     if (name_ != kOutcomesPanel)
-      apply_view_action(view_, session_->holds_views() ? "hold" : "follow");
+      apply_view_action(view_, session_->view_members().holds_views() ? "hold" : "follow");
     stale();
   });
   connect(session_, &Session::history_changed, this, &PicturePanel::stale);
@@ -256,7 +256,7 @@ void PicturePanel::refresh() {
     scene.is_at_rest = was_at_rest_;
     scene.member = member_;
     session_->explainer().complete(scene, name_);
-    session_->offer_member(scene, name_);
+    session_->view_members().offer_member(scene, name_);
     picture_ = draw_(*session_, scene);
     view_.drawn = picture_.framing;
     const QPointF before = origin();

@@ -55,7 +55,7 @@ class PicturePanel : public QAbstractScrollArea {
   // Shows Session::member_for(topic) instead of Session::shown_member().
   void follow_topic(MemberTopic topic) { topic_ = topic; }
   std::uint32_t member() const {
-    return topic_ ? session_->member_for(*topic_) : session_->shown_member();
+    return topic_ ? session_->view_members().member_for(*topic_) : session_->shown_member();
   }
   // In the cluster view, a click opens the item's actions, only Up and Down move between items, and clicking the
   // background clears the selection.

@@ -16,7 +16,7 @@ SourcePanels::SourcePanels(Session* session, const Theme* theme, RaisePanel rais
 
 PicturePanel* SourcePanels::make_panel(const char* name, QWidget* parent) {
   const auto draw = [this, name](const Session& shown, const Scene& scene) {
-    workspace_.follow_headline(shown.headline_source_step());
+    workspace_.follow_headline(shown.narrator().headline_source_step());
     Picture out = workspace_.draw(name, shown.interpreter(), shown.runs(), scene);
     if (name == std::string_view("source") && workspace_.is_counting()) {
       QTimer::singleShot(0, this, &SourcePanels::redraw);
@@ -33,7 +33,7 @@ PicturePanel* SourcePanels::make_panel(const char* name, QWidget* parent) {
 
 void SourcePanels::apply(const char* panel, const std::string& action) {
   if (!session_->is_busy()) {
-    workspace_.follow_headline(session_->headline_source_step());
+    workspace_.follow_headline(session_->narrator().headline_source_step());
     const std::string command =
         workspace_.apply(panel, action, session_->interpreter(), session_->runs());
     if (!command.empty()) session_->execute(q(command));

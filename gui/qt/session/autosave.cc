@@ -41,7 +41,7 @@ Autosave::Autosave(Session* session, QString folder, QObject* parent)
   for (const auto change :
        {&Session::history_changed, &Session::console_changed, &Session::runs_changed}) {
     connect(session, change, this, [this] {
-      due_.insert(session_->current_run().id);
+      due_.insert(session_->switcher().current_run().id);
       if (!timer_.isActive()) timer_.start(kPause);
     });
   }
@@ -78,7 +78,7 @@ void Autosave::follow() {
   // An error goes to the console, which must not cause another try.
   if (std::exchange(is_record_due_, false)) session_->lab_player().keep_record();
   std::set<RunId> edited;
-  for (const OpenRun& run : session_->open_runs()) {
+  for (const OpenRun& run : session_->switcher().open_runs()) {
     if (run.is_edited) edited.insert(run.id);
   }
   std::erase_if(written_, [&](RunId run) {
@@ -91,7 +91,7 @@ void Autosave::follow() {
       due_, [&](RunId run) { return session_->scenario_panels().has_preview(run); });
   if (next == due_.end()) return timer_.start(kPause);
   const RunId run = *next;
-  if (const std::optional<std::string> text = session_->draft(run, kStepsAtOnce)) {
+  if (const std::optional<std::string> text = session_->files().draft(run, kStepsAtOnce)) {
     // Errors are ignored, so that an unwritable location does not prompt the user every second.
     write(run, *text);
     due_.erase(run);
@@ -101,10 +101,10 @@ void Autosave::follow() {
 
 bool Autosave::write_now() {
   bool is_all = true;
-  for (const OpenRun& run : session_->open_runs()) {
+  for (const OpenRun& run : session_->switcher().open_runs()) {
     if (!run.is_edited) continue;
     std::optional<std::string> text;
-    while (!text) text = session_->draft(run.id, kStepsAtOnce);
+    while (!text) text = session_->files().draft(run.id, kStepsAtOnce);
     is_all = write(run.id, *text) && is_all;
   }
   return is_all;

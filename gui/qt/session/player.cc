@@ -10,14 +10,14 @@ Player::Player(Session* session, QObject* parent) : QObject(parent), session_(se
   connect(&timer_, &QTimer::timeout, this, &Player::tick);
   // A tick sets its own interval afterward, so this one is for the user's commands.
   connect(session_, &Session::cursor_moved, this, [this] {
-    if (is_playing()) timer_.start(session_->play_pace().millis_after_command());
+    if (is_playing()) timer_.start(session_->stepper().play_pace().millis_after_command());
   });
 }
 
 void Player::toggle() {
   if (is_playing()) return stop();
-  session_->play_pace().forget_shown();
-  timer_.start(session_->play_pace().millis_after_command());
+  session_->stepper().play_pace().forget_shown();
+  timer_.start(session_->stepper().play_pace().millis_after_command());
   Q_EMIT changed();
   tick();
 }
@@ -33,13 +33,13 @@ void Player::stop() {
   if (!is_playing()) return;
   end_ = SIZE_MAX;
   timer_.stop();
-  session_->end_play();
+  session_->stepper().end_play();
   Q_EMIT changed();
 }
 
 void Player::set_speed(int speed) {
-  session_->play_pace().set_speed(speed);
-  if (is_playing()) timer_.start(session_->play_pace().millis_after_command());
+  session_->stepper().play_pace().set_speed(speed);
+  if (is_playing()) timer_.start(session_->stepper().play_pace().millis_after_command());
   Q_EMIT speed_changed();
 }
 
@@ -49,7 +49,7 @@ void Player::tick() {
   if (!is_playing() || session_->is_busy() || (is_choosing_ && is_choosing_())) return;
   QElapsedTimer spent;
   spent.start();
-  const std::optional<int> millis = session_->play_tick(end_);
+  const std::optional<int> millis = session_->stepper().play_tick(end_);
   if (!millis) return stop();
   // A long tick handles events, and one of them may have been Pause.
   if (is_playing())

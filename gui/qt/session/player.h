@@ -26,7 +26,7 @@ class Player : public QObject {
   bool is_playing() const { return timer_.isActive(); }
   // An index into kPlaySpeeds.
   void set_speed(int speed);
-  int speed() const { return session_->play_pace().speed(); }
+  int speed() const { return session_->stepper().play_pace().speed(); }
   // Play makes no step while this is true, so that the user acts on the moment that they saw.
   void wait_while(std::function<bool()> is_choosing) { is_choosing_ = std::move(is_choosing); }
   // Does what the timer would do next.

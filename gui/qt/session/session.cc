@@ -38,7 +38,7 @@ Session::~Session() {
 Result<void> Session::open(const QStringList& paths, Stepping stepping) {
   std::vector<std::string> names;
   for (const QString& path : paths) names.push_back(path.toStdString());
-  return Controller::open(names, stepping);
+  return files().open(names, stepping);
 }
 
 course::Capabilities Session::capabilities() {
@@ -57,7 +57,7 @@ LeftLab Session::left_lab() const {
 }
 
 Result<void> Session::return_to(const LeftLab& left) {
-  return Controller::return_to(
+  return files().return_to(
       {left.title.toStdString(), left.part, left.had_started, left.has_acted, left.done});
 }
 

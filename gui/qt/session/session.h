@@ -54,7 +54,7 @@ class Session : public QObject, public Controller {
   }
   Result<void> open(const QStringList& paths, Stepping stepping = Stepping::Script);
   Result<void> open_lab(const QString& path, Stepping stepping = Stepping::Script) {
-    return Controller::open_lab(path.toStdString(), stepping);
+    return files().open_lab(path.toStdString(), stepping);
   }
   void answer_lab_with_text(const QString& answer) {
     lab_player().answer_lab_with_text(answer.toStdString());

@@ -82,7 +82,8 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
   connect(source_, &QAbstractButton::clicked, this, &Headline::source_requested);
   section_->setToolTip(phrase("Read the section of the book that explains this step"));
   connect(section_, &QAbstractButton::clicked, this, [this] {
-    Q_EMIT section_requested(q(std::string(section_about(session_->headline_source().path))));
+    Q_EMIT section_requested(
+        q(std::string(section_about(session_->narrator().headline_source().path))));
   });
   outcomes_->setCheckable(true);
   connect(outcomes_, &QAbstractButton::clicked, this, &Headline::outcomes_requested);
@@ -115,14 +116,14 @@ void Headline::refresh() {
   }
   why_->setChecked(session_->explainer().is_open());
   outcomes_->setChecked(session_->scenario_panels().shows_map() && !why_->isChecked());
-  moment_->set_label(Icon::None, q(session_->headline_moment()));
+  moment_->set_label(Icon::None, q(session_->narrator().headline_moment()));
   moment_->setVisible(!moment_->text().isEmpty());
   fit();
   if (is_new && isVisible()) announce(sentence_);
 
-  const scene::SourceLink link = session_->headline_source();
+  const scene::SourceLink link = session_->narrator().headline_source();
   source_->setVisible(!link.text.empty());
-  source_->set_label(Icon::None, q(session_->headline_source_label(link)));
+  source_->set_label(Icon::None, q(session_->narrator().headline_source_label(link)));
   source_->setToolTip(q(link.tooltip));
   section_->setVisible(!section_about(link.path).empty() && width() >= whole(*theme_, 760));
 }

@@ -49,7 +49,7 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   connect_parts();
   console_->follow_scenario(qobject_cast<PicturePanel*>(panel(q(kScenarioPanel))));
   has_guide_ = session_->lab().has_guide();
-  shown_run_ = session_->current_run().id;
+  shown_run_ = session_->switcher().current_run().id;
   reset_layout();
   follow_program();
 }
@@ -75,7 +75,8 @@ void WindowShell::connect_parts() {
   }
   connect(session_, &Session::lab_changed, this, &WindowShell::follow_lab);
   connect(session_, &Session::runs_changed, this, [this] {
-    if (std::exchange(shown_run_, session_->current_run().id) != session_->current_run().id)
+    if (std::exchange(shown_run_, session_->switcher().current_run().id) !=
+        session_->switcher().current_run().id)
       dock_area_->restore_maximized();
   });
   connect(inspector_, &InspectorPanel::shows, this,
@@ -86,7 +87,7 @@ void WindowShell::connect_parts() {
     follow_closed_panels();
   });
   connect(headline_, &Headline::source_requested, this, [this] {
-    const std::size_t step = session_->headline_source_step();
+    const std::size_t step = session_->narrator().headline_source_step();
     if (step != session_->position()) session_->jump(step);
     if (covered_plan_ && cover_.answer.empty() && has_place_for(u"source"_s)) return;
     Q_EMIT source_requested();

@@ -163,7 +163,7 @@ ShownPanels WindowShell::shown_panels() {
   const bool may_hide = !covered_plan_ && dock_area_->maximized().isEmpty();
   ShownPanels out{.absent = dock_area_->placement().absent,
                   .is_fixed = !may_hide || has_guide_ || rearranged_.contains(layout_),
-                  .member = session_->member_for(MemberTopic::Store)};
+                  .member = session_->view_members().member_for(MemberTopic::Store)};
   for (const QString& name : dock_area_->opened()) out.kept.push_back(name.toStdString());
   for (const auto& [name, place] : plan.windows) out.front.push_back(name.toStdString());
   for (const Area* stack : stacks_in(plan.root)) {

@@ -100,7 +100,8 @@ void TimelineBar::refresh() {
   QString text = phrase("step %1\nt = %2 s")
                      .arg(step_number(session_->position()))
                      .arg(static_cast<double>(session_->world().now().value()) / 1e9, 0, 'f', 3);
-  if (session_->has_pinned_base()) text += phrase("\nvs. step %1").arg(session_->base().steps());
+  if (session_->narrator().has_pinned_base())
+    text += phrase("\nvs. step %1").arg(session_->base().steps());
   cursor_->setText(text);
   const QString label = scene::is_numbered_branch(session_->branch().name)
                             ? phrase("branch")

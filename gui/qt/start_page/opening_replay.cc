@@ -18,7 +18,7 @@ class OpeningReplay : public QObject {
         pause_(pause),
         run_(session->runs()),
         detail_(session->detail()) {
-    session->set_detail(scene::StepGranularity::Student);
+    session->narrator().set_detail(scene::StepGranularity::Student);
     session->scrub(before_last_put(session->branch()));
     player->play_until(session->branch().length());
     qApp->installEventFilter(this);
@@ -39,7 +39,7 @@ class OpeningReplay : public QObject {
     qApp->removeEventFilter(this);
     player_->disconnect(this);
     deleteLater();
-    session_->set_detail(detail_);
+    session_->narrator().set_detail(detail_);
     if (session_->runs() != run_) return;
     session_->scrub(before_last_put(session_->branch()));
     const std::size_t steps = session_->branch().length() - session_->position();

@@ -14,8 +14,8 @@ Result<Figure> open_story(const std::string& path) {
 Result<void> debug_story(Controller& controller, Figure story, const std::string& name) {
   if (controller.is_busy()) return LongWork::refusal();
   if (auto ended = story.use(story.definition().controls.size() - 1); !ended) return ended;
-  controller.open_example(story.run().timeline(), name);
-  controller.play_to_harm();
+  controller.files().open_example(story.run().timeline(), name);
+  controller.files().play_to_harm();
   return {};
 }
 

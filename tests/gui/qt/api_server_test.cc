@@ -36,7 +36,7 @@ class ApiServerTest : public ::testing::Test {
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1600, 1000);
     window_->show_view(WindowView::Debugger);
-    session_->set_detail(StepGranularity::Engineer);
+    session_->narrator().set_detail(StepGranularity::Engineer);
     window_->show();
     QCoreApplication::processEvents();
   }
@@ -120,7 +120,7 @@ TEST_F(ApiServerTest, ARealPutWaitsUntilItIsSteppedAndThePastStaysViewable) {
   int steps = 0;
   while (!has_printed(u"receives its response, revision 2"_s) && steps < 500) {
     EXPECT_FALSE(has_ended(*put));
-    ASSERT_TRUE(session_->step());
+    ASSERT_TRUE(session_->stepper().step());
     if (++steps == 8) take_picture("3-half-way");
   }
   EXPECT_GT(steps, 10);

@@ -40,7 +40,7 @@ void follow_promise(WindowDriver& driver, const QString& invariant, const QStrin
   EXPECT_EQ(driver.session().position(), moment);
 
   driver.click(banner->shorter());
-  EXPECT_TRUE(driver.session().current_run().name.starts_with("Shrunk "))
+  EXPECT_TRUE(driver.session().switcher().current_run().name.starts_with("Shrunk "))
       << banner->witness().toStdString();
   driver.click(banner->save_button());
   driver.type(file);

@@ -259,7 +259,7 @@ TEST_F(Workspace, GoingToAViolationExplainsThatStepAndShowsItsMemberWithoutPinni
   click(window().shell().banner()->to_moment());
   EXPECT_EQ(session().position(), step);
   EXPECT_EQ(session().cursor_narration().position, step);
-  EXPECT_EQ(session().member_for(MemberTopic::Store), 3U);
+  EXPECT_EQ(session().view_members().member_for(MemberTopic::Store), 3U);
   EXPECT_EQ(session().pinned_member(), 0U);
 }
 
@@ -315,7 +315,7 @@ TEST_F(Workspace, AWorkloadACrashDuringCompactionAndARewindCanAllBeDoneFromTheGu
   click_command(u"cluster"_s, "restart");
   EXPECT_TRUE(user_.world().member(leader).up());
 
-  session().set_detail(StepGranularity::Engineer);
+  session().narrator().set_detail(StepGranularity::Engineer);
   click(window().tools().back());
   EXPECT_FALSE(user_.world().member(leader).up());
   click(window().tools().reverse());

@@ -211,7 +211,7 @@ TEST(Files, AnItemLeadsToTheStepThatCreatedIt) {
     return out;
   };
   EXPECT_EQ(furthest(session.world()), 2);
-  session.back();
+  session.stepper().back();
   EXPECT_EQ(furthest(session.world()), 1);
 }
 

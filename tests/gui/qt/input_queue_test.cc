@@ -36,7 +36,7 @@ class InputDuringWork : public Workspace {
 };
 
 TEST_F(InputDuringWork, CommandsShortcutsAndToolbarClicksWaitVisiblyAndRunInOrder) {
-  session().set_detail(StepGranularity::Engineer);
+  session().narrator().set_detail(StepGranularity::Engineer);
   during_work([&] {
     user_.enter(u"put A 1"_s);
     user_.enter(u"nonsense"_s);

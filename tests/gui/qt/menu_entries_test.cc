@@ -40,7 +40,8 @@ void gather_entries(const QList<QAction*>& entries, const EntryPath& before,
 
 // Leaves an empty cluster.
 void close_all_runs(Session& session) {
-  for (const OpenRun& run : session.open_runs()) session.close_run(run.id, Unsaved::Discard);
+  for (const OpenRun& run : session.switcher().open_runs())
+    session.switcher().close_run(run.id, Unsaved::Discard);
 }
 
 class MenuEntries : public ::testing::Test {
@@ -95,7 +96,7 @@ class MenuEntries : public ::testing::Test {
                     q(static_cast<int>(window.player().is_playing())),
                     q(session.console().size()),
                     q(session.position()),
-                    q(static_cast<int>(session.has_pinned_base())),
+                    q(static_cast<int>(session.narrator().has_pinned_base())),
                     q(static_cast<int>(session.detail())),
                     window.notices().text(),
                     window.tour().isVisible() ? u"tour"_s : QString(),

@@ -143,7 +143,7 @@ TEST_F(Newcomer, TakingATasksCommandsIntoTheConsoleKeepsTheGuideVisible) {
 
 TEST_F(Newcomer, GoesToAMinorStepFromTheMenuBesideStep) {
   type({"until leader != none within 5s", "put a 1"});
-  const std::vector<SmallerStep> minor = driver_.session().smaller_steps();
+  const std::vector<SmallerStep> minor = driver_.session().narrator().smaller_steps();
   ASSERT_FALSE(minor.empty());
   driver_.click(driver_.window().tools().granularity());
   driver_.choose(u"Minor steps"_s);

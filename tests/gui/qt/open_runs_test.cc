@@ -75,7 +75,7 @@ TEST_F(OpenRuns, AFailedSaveSaysWhyAndLeavesTheRunEdited) {
   ASSERT_TRUE(QFile(u"gone"_s).open(QIODevice::WriteOnly));
   user_.press(Qt::Key_S, Qt::ControlModifier);
   EXPECT_TRUE(window().notices().text().contains(u"gone"_s));
-  EXPECT_TRUE(session().current_run().is_edited);
+  EXPECT_TRUE(session().switcher().current_run().is_edited);
 }
 
 TEST_F(OpenRuns, OpeningACounterexampleOrALabKeepsTheCurrentRunOpen) {
@@ -85,7 +85,7 @@ TEST_F(OpenRuns, OpeningACounterexampleOrALabKeepsTheCurrentRunOpen) {
   ASSERT_NE(session().world().digest(), mine) << session().error_message().toStdString();
   user_.click(window().notices().act_button());
   EXPECT_EQ(session().world().digest(), mine);
-  const QString name = q(session().current_run().name);
+  const QString name = q(session().switcher().current_run().name);
   ASSERT_TRUE(window().open(testing::lab_path("03-voting")));
   user_.settle();
   EXPECT_TRUE(window().guide().isVisible());
@@ -106,7 +106,7 @@ TEST_F(OpenRuns, QuittingListsTheEditedRunsInOneQuestionAndCancelKeepsThemAll) {
   EXPECT_TRUE(question()->text().contains(u"last: put b 2"_s));
   reply(u"Cancel"_s);
   EXPECT_TRUE(window().isVisible());
-  EXPECT_EQ(std::ranges::count(session().open_runs(), true, &OpenRun::is_edited), 2);
+  EXPECT_EQ(std::ranges::count(session().switcher().open_runs(), true, &OpenRun::is_edited), 2);
   window().close();
   reply(u"Discard all"_s);
   EXPECT_FALSE(window().isVisible());
@@ -221,7 +221,7 @@ TEST_P(RandomMenuActions, SavingAndReopeningKeepsBranchesMarksBreakpointsPinsAnd
     if (i % 20 != 19) continue;
     SCOPED_TRACE(done_.join(u" | "_s).toStdString());
     const QString file = folder_.filePath(u"%1.orrery"_s.arg(i));
-    ASSERT_TRUE(session().save_as(file.toStdString()));
+    ASSERT_TRUE(session().files().save_as(file.toStdString()));
     Session again;
     const auto opened = again.open(file);
     ASSERT_TRUE(opened) << opened.error().detail;
@@ -245,7 +245,7 @@ TEST_P(RandomMenuActions, NoActionMakesAnEarlierStepUnreachableWithoutAConfirmat
   std::vector<Visit> visits;
   user_.enter(u"put a 1"_s);
   for (int i = 0; i < 100; ++i) {
-    const OpenRun run = session().current_run();
+    const OpenRun run = session().switcher().current_run();
     if (run.is_edited) visits.push_back({run.id, session().stand(), session().world().digest()});
     i % 40 == 39 ? user_.run_menu_item(u"Close this run"_s) : act(true);
     if (question() == nullptr) continue;
@@ -256,8 +256,8 @@ TEST_P(RandomMenuActions, NoActionMakesAnEarlierStepUnreachableWithoutAConfirmat
   SCOPED_TRACE(done_.join(u" | "_s).toStdString());
   EXPECT_GT(visits.size(), 10U);
   for (const Visit& visit : visits) {
-    if (session().current_run().id != visit.run) {
-      ASSERT_TRUE(session().switch_run(visit.run));
+    if (session().switcher().current_run().id != visit.run) {
+      ASSERT_TRUE(session().switcher().switch_run(visit.run));
     }
     ASSERT_TRUE(session().switch_branch(visit.cursor.branch)) << visit.cursor.branch;
     session().scrub(visit.cursor.position);

@@ -38,7 +38,7 @@ class PartialRepaint : public ::testing::TestWithParam<double> {
 
 TEST_P(PartialRepaint, EqualsAFullOneInEveryViewAndAnimation) {
   Session session;
-  session.explore();
+  session.files().explore();
   std::map<std::string, std::pair<PictureRaster, Picture>> panels;
   for (const char* line :
        {"put /registry/pods/a 1 &", "step", "step 3", "step 9", "step 20", "lease grant 5",
@@ -89,7 +89,7 @@ bool is_recorded_differently(const Shape& shape) {
 // A recording has no pixels, so it gets the shapes themselves.
 TEST_P(PartialRepaint, SpritesLookLikeTheirShapesInBothThemes) {
   Session session;
-  session.explore();
+  session.files().explore();
   for (const char* line : {"put a 1", "watch a &", "partition leader", "run 2s"})
     ASSERT_TRUE(session.execute(q(line))) << line;
   visible_.translate(3, 5);

@@ -46,7 +46,7 @@ class QuietWindow : public Workspace {
 
 // The same panels had 302 words before their tools were hidden.
 TEST_F(QuietWindow, TheExampleClusterHasAtMost151WordsInItsPanels) {
-  session().explore();
+  session().files().explore();
   rest();
   std::size_t words = 0;
   for (const auto& [name, face] : shell().dock_area()->faces()) {
@@ -162,7 +162,7 @@ TEST_F(QuietWindow, ASavedRunReopensWithItsAnswerAndItsComparison) {
   run({"until leader != none", "put a 1", "back 5", "put b 1"});
   click(shell().headline()->why());
   shell().compare_with(u"main"_s);
-  ASSERT_TRUE(session().save_as(folder.filePath(u"a.orrery"_s).toStdString()));
+  ASSERT_TRUE(session().files().save_as(folder.filePath(u"a.orrery"_s).toStdString()));
   shell().leave_overlay();
   ASSERT_TRUE(window().open(folder.filePath(u"a.orrery"_s)));
   while (session().explainer().has_work()) user_.settle();
@@ -183,7 +183,7 @@ TEST_F(QuietWindow, AMaximizedPanelDoesNotOutlastItsRunOrAClickOnItsLayout) {
   window().show_view(WindowView::Debugger);
   EXPECT_TRUE(shell().dock_area()->maximized().isEmpty());
   shell().dock_area()->toggle_maximized(u"watchers"_s);
-  session().explore();
+  session().files().explore();
   EXPECT_TRUE(shell().dock_area()->maximized().isEmpty());
 }
 

@@ -44,7 +44,7 @@ class ReadmeAnimation : public ::testing::Test {
 
   void show_an_election() {
     shell().set_one_large_view(true);
-    session().explore();
+    session().files().explore();
     user_.window().show_view(WindowView::Debugger);
     user_.window().set_motion(Motion::Moves);
     ASSERT_TRUE(leads(3));
@@ -75,7 +75,7 @@ class ReadmeAnimation : public ::testing::Test {
 
   void open_the_bug() {
     ASSERT_TRUE(user_.window().open(u"19179"_s));
-    session().play_to_harm();
+    session().files().play_to_harm();
     user_.window().notices().dismiss(Notice::Topic::Beside);
     testing::WindowDriver::settle();
   }

@@ -138,8 +138,10 @@ class FastTypist : public ::testing::TestWithParam<unsigned> {
       case 0: session().jump(session().position()); break;
       case 1: session().jump(0), session().scrub(to); break;
       // Back keeps the member and the columns of the views, which a saved run does not record.
-      case 2: session().jump(to), session().back(), session().jump(session().position()); break;
-      default: session().jump(0), session().undo();
+      case 2:
+        session().jump(to), session().stepper().back(), session().jump(session().position());
+        break;
+      default: session().jump(0), session().stepper().undo();
     }
     session().select({});
     const std::vector<Item> items = user_.window().shell().cluster()->picture().items;
@@ -150,7 +152,7 @@ class FastTypist : public ::testing::TestWithParam<unsigned> {
     const auto shown = texts_on_screen(user_);
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"run.orrery"_s);
-    ASSERT_TRUE(session().save_as(file.toStdString()));
+    ASSERT_TRUE(session().files().save_as(file.toStdString()));
     {
       testing::WindowDriver fresh;
       ASSERT_TRUE(fresh.window().open(file));

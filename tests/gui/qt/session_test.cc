@@ -21,7 +21,7 @@ class SessionTest : public ::testing::Test {
 };
 
 TEST_F(SessionTest, AStepIsEchoedInTheConsoleAsACommand) {
-  session_.step();
+  session_.stepper().step();
   ASSERT_FALSE(session_.console().empty());
   EXPECT_EQ(session_.console().front().kind, ConsoleLine::Kind::Command);
   EXPECT_EQ(session_.console().front().text, u"step phase"_s);
@@ -49,18 +49,18 @@ TEST_F(SessionTest, ErrorsForTypedCommandsHaveNoSourceLocationPrefix) {
 TEST_F(SessionTest, TheDiffBaseIsTheStateBeforeTheLastStep) {
   session_.execute(u"step 5"_s);
   const auto before = session_.world();
-  session_.step();
+  session_.stepper().step();
   EXPECT_EQ(session_.base(), before);
-  session_.step();
-  session_.back();
+  session_.stepper().step();
+  session_.stepper().back();
   EXPECT_EQ(session_.base(), before);
 }
 
 TEST_F(SessionTest, StepEmitsCursorMovedAndHistoryChangedButBackOnlyCursorMoved) {
   QSignalSpy cursor(&session_, &Session::cursor_moved);
   QSignalSpy history(&session_, &Session::history_changed);
-  session_.step();
-  session_.back();
+  session_.stepper().step();
+  session_.stepper().back();
   EXPECT_EQ(cursor.count(), 2);
   EXPECT_EQ(history.count(), 1);
 }
@@ -143,11 +143,11 @@ goal any m: m.exists("b")
 
 TEST_F(SessionTest, APinnedDiffBaseDoesNotMoveUntilUnpinned) {
   session_.execute(u"step 5"_s);
-  session_.pin_base();
+  session_.narrator().pin_base();
   const auto pinned = session_.base();
   session_.execute(u"step 20"_s);
   EXPECT_EQ(session_.base(), pinned);
-  session_.unpin_base();
+  session_.narrator().unpin_base();
   EXPECT_NE(session_.base(), pinned);
 }
 

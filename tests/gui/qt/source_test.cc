@@ -144,7 +144,7 @@ TEST_F(SourceWindow, AfterContinueTheCodeIsThatOfTheHeadlinesStep) {
   ASSERT_TRUE(session().execute(u"partition n3"_s) && session().execute(u"continue within 10s"_s));
   user_.click(window().tools().views()->part(4));
   user_.settle();
-  const std::size_t step = session().headline_source_step();
+  const std::size_t step = session().narrator().headline_source_step();
   ASSERT_LT(step, session().position());
   const std::string stack = text_of(u"stack"_s);
   EXPECT_THAT(stack.substr(stack.find(", step ")),

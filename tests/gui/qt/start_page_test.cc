@@ -215,7 +215,7 @@ TEST(StartPage, ARecentFileReopensAndAMissingOneIsDropped) {
   driver.session().execute(u"step 20"_s);
   ASSERT_TRUE(driver.session().execute(u"save "_s + run));
   ASSERT_TRUE(driver.window().open(run));
-  driver.session().begin_again();
+  driver.session().files().begin_again();
   driver.window().show_view(WindowView::Start);
   WindowDriver::settle();
   const std::vector<Button*>& recent = driver.window().start().recent_files();

@@ -24,7 +24,7 @@ class WhyAboutABug : public ::testing::Test {
     shell_.resize(1440, 800);
     shell_.show();
     EXPECT_TRUE(session_.open(QString::fromStdString(*bug_catalog::find_museum_script("19179"))));
-    session_.play_to_harm();
+    session_.files().play_to_harm();
     shell_.headline()->why()->click();
     while (session_.explainer().has_work()) QApplication::processEvents();
   }

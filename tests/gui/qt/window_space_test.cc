@@ -44,7 +44,7 @@ TEST_F(WindowSpace, NoTextIsCutBesideALabsGuide) {
   ASSERT_TRUE(window().open(u"9"_s));
   user_.settle();
   expect_no_cut_text();
-  session().set_detail(StepGranularity::Engineer);
+  session().narrator().set_detail(StepGranularity::Engineer);
   run({"cluster 5", "until leader != none", "watch hello &", "settle", "partition n1 n2 n3 | n4 n5",
        "run 3s", "break n1.consistent_index > 1000", "pin n1.consistent_index", "put hello world &",
        "until n1.rev == 2"});
@@ -144,7 +144,7 @@ TEST_F(WindowSpace, SourceNumbersTheLineThatTheHeadlineLinksTo) {
   run({"until leader != none", "put a 1", "put a 2", "compact 3 &"});
   for (int i = 0; i < 70; ++i) {
     run({"step"});
-    const QString link = q(session().headline_source().text);
+    const QString link = q(session().narrator().headline_source().text);
     if (link.isEmpty()) continue;
     shell().show_source(link);
     EXPECT_GT(std::ranges::count(view(u"source"_s).picture().shapes,

@@ -31,7 +31,7 @@ class WindowTest : public ::testing::Test {
     window_->resize(1280, 800);
     window_->show_view(WindowView::Debugger);
     window_->shell().raise_panel(u"next-steps"_s);
-    session_->set_detail(StepGranularity::Engineer);
+    session_->narrator().set_detail(StepGranularity::Engineer);
     window_->show();
     // Let the panels finish their layout before clicking.
     for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();

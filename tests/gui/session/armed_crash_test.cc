@@ -41,9 +41,9 @@ TEST_F(ArmedCrashes, TheMemberEndsAsItDoesAfterCrashAt) {
 }
 
 TEST_F(ArmedCrashes, StepStopsAtTheCrash) {
-  on_.set_detail(scene::StepGranularity::Student);
+  on_.narrator().set_detail(scene::StepGranularity::Student);
   on_.type("crash n2 at walBeforeSync --arm|put a 1 &");
-  for (int i = 0; i < 30 && on_.world().member(2).up(); ++i) ASSERT_TRUE(on_.step());
+  for (int i = 0; i < 30 && on_.world().member(2).up(); ++i) ASSERT_TRUE(on_.stepper().step());
   EXPECT_TRUE(holds_alternative<sim::Crash>(on_.timeline().action_before(on_.position())));
 }
 

@@ -15,7 +15,7 @@ TEST(FailedAction, TheStepsOfAllItsCommandsAreTakenBack) {
   EXPECT_EQ(contents_of(on), before);
   EXPECT_FALSE(on.has_unsaved());
   EXPECT_EQ(on.branch_summary().ranks().size(), on.position());
-  ASSERT_TRUE(on.undo());
+  ASSERT_TRUE(on.stepper().undo());
   EXPECT_EQ(on.position(), 0U) << "Undo takes back the last action that succeeded";
 }
 
@@ -33,13 +33,13 @@ TEST(FailedAction, ARunThatItOpenedIsClosed) {
   on.type("put a 1");
   const std::string before = contents_of(on);
   EXPECT_FALSE(on.attempt({"cluster 5", kNeverTrue}));
-  EXPECT_EQ(on.open_runs().size(), 1U);
+  EXPECT_EQ(on.switcher().open_runs().size(), 1U);
   EXPECT_EQ(contents_of(on), before);
 }
 
 TEST(FailedAction, ALabDoesNotGradeIt) {
   HeadlessController on;
-  ASSERT_TRUE(on.open_lab(on.write_lab(), Stepping::Reader, on.path("record")));
+  ASSERT_TRUE(on.files().open_lab(on.write_lab(), Stepping::Reader, on.path("record")));
   for (int i = 0; i < 9 && !on.lab().task; ++i) on.lab_player().continue_lab();
   ASSERT_TRUE(on.lab().task);
   EXPECT_FALSE(on.attempt({"put b 2", "settle", kNeverTrue}));

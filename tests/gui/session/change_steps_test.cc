@@ -15,9 +15,10 @@ void begin_minor_changes(HeadlessController& on) {
 }
 
 std::vector<std::size_t> stops_by(HeadlessController& on, scene::StepGranularity size) {
-  on.set_detail(size);
+  on.narrator().set_detail(size);
   std::vector<std::size_t> out;
-  for (const Nanos end = on.world().now() + 50'000'000; on.step() && on.world().now() < end;)
+  for (const Nanos end = on.world().now() + 50'000'000;
+       on.stepper().step() && on.world().now() < end;)
     out.push_back(on.position());
   return out;
 }
@@ -42,11 +43,11 @@ TEST(ChangeSteps, StepStopsAtEveryEventAndEveryChangeInBothDirections) {
   for (std::size_t i = stops.size(); i > 1; --i) {
     EXPECT_EQ(on.position(), stops[i - 1]);
     EXPECT_EQ(on.cursor_narration().position, stops[i - 1]);
-    on.back();
+    on.stepper().back();
   }
   for (const std::size_t stop : stops) {
     EXPECT_EQ(on.position(), stop);
-    on.step();
+    on.stepper().step();
   }
 }
 

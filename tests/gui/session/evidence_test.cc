@@ -18,7 +18,7 @@ class SentenceEvidence : public ::testing::Test {
   SentenceEvidence() { on_.type("until leader != none|settle"); }
 
   const std::string& headline() { return on_.cursor_narration().telling.sentence.text; }
-  std::uint32_t store_member() { return on_.member_for(MemberTopic::Store); }
+  std::uint32_t store_member() { return on_.view_members().member_for(MemberTopic::Store); }
 
   PanelPlacement placement(std::string_view layout) {
     return placement_in(on_, find_layout(layout)->layout->root);
@@ -33,8 +33,8 @@ class SentenceEvidence : public ::testing::Test {
   }
 
   void open_at_harm(std::string_view script) {
-    ASSERT_TRUE(on_.open({text("{}/labs/museum/{}.crank", ORRERY_SOURCE_DIR, script)}));
-    on_.play_to_harm();
+    ASSERT_TRUE(on_.files().open({text("{}/labs/museum/{}.crank", ORRERY_SOURCE_DIR, script)}));
+    on_.files().play_to_harm();
     while (on_.run_deferred()) {
     }
   }
@@ -46,7 +46,7 @@ TEST_F(SentenceEvidence, EveryViewOfOneMemberStaysOnTheMemberThatCrashed) {
   on_.type("put a 1 --via n3 &|crash n3 at walBeforeSync");
   ASSERT_THAT(headline(), HasSubstr("n3 crashes and loses entry"));
   for (const char* view : {"storage", "disk", "pages", "revisions"})
-    EXPECT_EQ(on_.member_for(scene::picture_row(view).topic), 3U) << view;
+    EXPECT_EQ(on_.view_members().member_for(scene::picture_row(view).topic), 3U) << view;
   EXPECT_THAT(marked("raft-logs"), HasSubstr("n3 had at index"));
   EXPECT_THAT(marked("raft-logs"), Not(HasSubstr("n1 index")));
 }
@@ -64,18 +64,18 @@ TEST_F(SentenceEvidence, AResponseShowsTheMemberThatServedItAndAHeartbeatChanges
 
 TEST_F(SentenceEvidence, TheWatcherViewsShowTheMemberWhoseWatchersMatchTheKey) {
   on_.type("watch a c --via n1|watch x z --via n3|watch y z --via n3|put b 1 --via n3");
-  EXPECT_EQ(on_.member_for(MemberTopic::Watchers), 1U);
+  EXPECT_EQ(on_.view_members().member_for(MemberTopic::Watchers), 1U);
   on_.type("settle|put y 1 --via n1");
-  EXPECT_EQ(on_.member_for(MemberTopic::Watchers), 3U);
+  EXPECT_EQ(on_.view_members().member_for(MemberTopic::Watchers), 3U);
 }
 
 TEST_F(SentenceEvidence, APinnedMemberStaysAndSelectingAnEntryMovesOnlyTheStoreView) {
   on_.type("watch a --via n2|put a 1|crash n3");
-  EXPECT_EQ(on_.member_for(MemberTopic::Store, {}, 1), 1U);
-  EXPECT_EQ(on_.member_for(MemberTopic::Watchers, {}, 1), 1U);
+  EXPECT_EQ(on_.view_members().member_for(MemberTopic::Store, {}, 1), 1U);
+  EXPECT_EQ(on_.view_members().member_for(MemberTopic::Watchers, {}, 1), 1U);
   const scene::Ref entry{scene::Ref::Kind::Entry, 1, 2};
-  EXPECT_EQ(on_.member_for(MemberTopic::Store, entry, 0), 1U);
-  EXPECT_EQ(on_.member_for(MemberTopic::Watchers, entry, 0), 2U);
+  EXPECT_EQ(on_.view_members().member_for(MemberTopic::Store, entry, 0), 1U);
+  EXPECT_EQ(on_.view_members().member_for(MemberTopic::Watchers, entry, 0), 2U);
   on_.select({.kind = scene::Ref::Kind::Member, .member = 1});
   EXPECT_EQ(placement("debugger").offer, "Show n3");
 }

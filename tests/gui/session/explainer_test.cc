@@ -23,13 +23,13 @@ class WhyInTheWindow : public ::testing::Test {
   Explainer& why() { return on_.explainer(); }
 
   void open_bug(std::string_view issue) {
-    ASSERT_TRUE(on_.open({bug_catalog::find_museum_script(issue).value()}));
-    on_.play_to_harm();
+    ASSERT_TRUE(on_.files().open({bug_catalog::find_museum_script(issue).value()}));
+    on_.files().play_to_harm();
   }
 
   // n3 is the example's leader.
   void time_out_a_put() {
-    on_.explore();
+    on_.files().explore();
     on_.type("partition n3");
     on_.execute("put /registry/nodes/node-1 v9 --endpoints=n3");
   }
@@ -48,7 +48,7 @@ class WhyInTheWindow : public ::testing::Test {
     scene::Scene scene{.now = on_.world(),
                        .before = on_.base(),
                        .selected = on_.selected(),
-                       .member = on_.member_for(scene::MemberTopic::Store),
+                       .member = on_.view_members().member_for(scene::MemberTopic::Store),
                        .evidence = on_.cursor_narration().evidence,
                        .viewport_size = size,
                        .view = view_,
@@ -90,7 +90,7 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
 
   EXPECT_EQ(on_.cursor_narration().telling.sentence.text,
             scene::with_quotes(why().model().chosen_link()->sentence));
-  EXPECT_THAT(on_.headline_source().text, HasSubstr("restore_index.cc"));
+  EXPECT_THAT(on_.narrator().headline_source().text, HasSubstr("restore_index.cc"));
   EXPECT_THAT(why().featured_panels(), ElementsAre("compare", "source"));
   EXPECT_THAT(shown("source"),
               ContainsRegex("Tombstone\\)\\) return;[^\n]*; shown\n(.|\n)*restore_index.cc:[0-9]+ "
@@ -165,7 +165,7 @@ TEST_F(WhyInTheWindow, AViolationBetweenTwoMembersShowsTheDamagedOne) {
 
   click("why", "n1 and n3 have applied the same entries");
 
-  EXPECT_EQ(on_.member_for(scene::MemberTopic::Store), 3U);
+  EXPECT_EQ(on_.view_members().member_for(scene::MemberTopic::Store), 3U);
   EXPECT_EQ(scene::divergence_of(on_.world(), 1), "");
   EXPECT_EQ(scene::divergence_of(on_.world(), 3), "auth revision 7, not 6");
 }
@@ -252,7 +252,7 @@ TEST_F(WhyInTheWindow, TheHeadlinesButtonIgnoresTheSelection) {
 }
 
 TEST_F(WhyInTheWindow, ARemedyOpensSideBySideStaysThereAndBecomesABranch) {
-  on_.explore();
+  on_.files().explore();
   for (const char* line : {"cluster 3 --as v3.4", "until leader == n3 within 5s", "put a 1",
                            "partition n1", "run 6s", "heal", "run 3s"})
     on_.type(line);

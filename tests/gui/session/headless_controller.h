@@ -65,7 +65,8 @@ class HeadlessController : public Controller {
   }
   std::vector<std::string> run_names() const {
     std::vector<std::string> out;
-    for (const OpenRun& one : open_runs()) out.push_back(one.name + (one.is_edited ? "*" : ""));
+    for (const OpenRun& one : switcher().open_runs())
+      out.push_back(one.name + (one.is_edited ? "*" : ""));
     return out;
   }
 

@@ -8,8 +8,8 @@ namespace {
 class HeadlineAfterACommand : public ::testing::TestWithParam<scene::StepGranularity> {
  protected:
   HeadlineAfterACommand() {
-    on_.explore();
-    on_.set_detail(GetParam());
+    on_.files().explore();
+    on_.narrator().set_detail(GetParam());
   }
 
   const narration::Sentence& after(std::string_view lines) {
@@ -25,7 +25,7 @@ class HeadlineAfterACommand : public ::testing::TestWithParam<scene::StepGranula
 TEST_P(HeadlineAfterACommand, ContinueReportsTheNewLeaderWithTheCodeOfThatStep) {
   EXPECT_EQ(after("partition n3|continue within 10s").kind, "two-lead");
   const std::size_t elected = on_.cursor_narration().position;
-  const std::string link = on_.headline_source().text;
+  const std::string link = on_.narrator().headline_source().text;
   ASSERT_LT(elected, on_.position());
 
   on_.jump(elected);
@@ -47,7 +47,7 @@ TEST_P(HeadlineAfterACommand, IdleTimeIsNeverReportedAsAClockTick) {
 }
 
 TEST_P(HeadlineAfterACommand, SteppingAndBreakpointsKeepTheirOwnStep) {
-  on_.set_detail(scene::StepGranularity::Engineer);
+  on_.narrator().set_detail(scene::StepGranularity::Engineer);
   after("put a 1 &|step 40");
   EXPECT_EQ(on_.cursor_narration().position, on_.position());
   after("settle|put a 2 &|break message MsgAppResp|continue within 1s");

@@ -8,7 +8,7 @@ namespace {
 
 TEST(LabPoints, ThePartThatALabOpensWithCountsForTheCurrentEdition) {
   HeadlessController on;
-  ASSERT_TRUE(on.open_lab("1", Stepping::Reader));
+  ASSERT_TRUE(on.files().open_lab("1", Stepping::Reader));
   for (int presses = 0; presses < 20 && !on.lab().task; ++presses) {
     if (on.lab().waits_for_answer()) on.lab_player().answer_lab(1);
     on.lab_player().continue_lab();
@@ -21,7 +21,7 @@ TEST(LabPoints, ThePartThatALabOpensWithCountsForTheCurrentEdition) {
 }
 
 void go_to_question(HeadlessController& on, const std::string& lab, std::size_t part) {
-  ASSERT_TRUE(on.open_lab(lab, Stepping::Reader));
+  ASSERT_TRUE(on.files().open_lab(lab, Stepping::Reader));
   ASSERT_TRUE(on.lab_player().begin_part(part));
   for (int presses = 0; presses < 20 && !on.lab().waits_for_answer(); ++presses)
     on.lab_player().continue_lab();
@@ -125,7 +125,7 @@ TEST(LabSecrets, InAStudentCopyACommandWaitsForThePrediction) {
   on.write("77-small/scenario.crank",
            course::mark_of("", "small") +
                "cluster 1\nsettle\nsay Look.\nask Which revision?\n? []\n\nreveal\n");
-  ASSERT_TRUE(on.open_lab(lab, Stepping::Reader));
+  ASSERT_TRUE(on.files().open_lab(lab, Stepping::Reader));
   on.lab_player().continue_lab();
   EXPECT_FALSE(on.execute("get a")) << "the question is still to come";
   on.lab_player().continue_lab();

@@ -123,7 +123,7 @@ class LegibleScreens : public ::testing::Test {
       return scene::draw_outcomes(on_.scenario_panels().map_model(), input);
     if (name == kWhyPanel) return scene::draw_why(input);
     if (std::ranges::count(scene::kSourcePanels, name, &scene::SourcePanelRow::name) > 0) {
-      source_.follow_headline(on_.headline_source_step());
+      source_.follow_headline(on_.narrator().headline_source_step());
       return source_.draw(name, on_.interpreter(), on_.runs(), input);
     }
     const scene::PictureRow* row = scene::find_picture_row(name);
@@ -160,12 +160,12 @@ class LegibleShare : public LegibleScreens, public ::testing::WithParamInterface
       SCOPED_TRACE(names[i]);
       (this->*look_at)(names[i]);
       on_.explainer().close();
-      on_.close_run(on_.current_run().id, Unsaved::Discard);
+      on_.switcher().close_run(on_.switcher().current_run().id, Unsaved::Discard);
     }
   }
 
   void look_at_lab(const std::string& name) {
-    ASSERT_TRUE(on_.open_lab(text("{}/labs/{}", ORRERY_SOURCE_DIR, name)));
+    ASSERT_TRUE(on_.files().open_lab(text("{}/labs/{}", ORRERY_SOURCE_DIR, name)));
     const auto is_view = [](std::string_view view) {
       return std::ranges::count(scene::picture_rows(), view, &scene::PictureRow::name) > 0;
     };
@@ -181,8 +181,8 @@ class LegibleShare : public LegibleScreens, public ::testing::WithParamInterface
   }
 
   void look_at_bug(const std::string& name) {
-    ASSERT_TRUE(on_.open({text("{}/labs/museum/{}.crank", ORRERY_SOURCE_DIR, name)}));
-    on_.play_to_harm();
+    ASSERT_TRUE(on_.files().open({text("{}/labs/museum/{}.crank", ORRERY_SOURCE_DIR, name)}));
+    on_.files().play_to_harm();
     look_at_each_layout();
     look_at_why();
   }
@@ -214,9 +214,9 @@ TEST_F(LegibleScreens, WhileAScenarioIsEditedAndMapped) {
 
 TEST_F(LegibleScreens, AtEveryStepOfAnElectionInAPartitionedClusterOfFive) {
   on_.type("cluster 5|until leader != none|settle|partition leader");
-  on_.set_detail(scene::StepGranularity::Student);
+  on_.narrator().set_detail(scene::StepGranularity::Student);
   for (int i = 0; i < 30; ++i) {
-    ASSERT_TRUE(on_.step());
+    ASSERT_TRUE(on_.stepper().step());
     look("debugger");
     look("overview", {.has_guide = true});
   }
@@ -277,7 +277,7 @@ TEST(Legibility, EachFlawThatIsPlantedInARealPictureIsFound) {
   using scene::Color;
   using scene::Picture;
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   const Picture sound = draw_panel(on, "cluster", {800, 480});
   ASSERT_EQ(scene::LegibilityCheck(sound, scene::rough_measurer()).all(), scene::Flaws());
   const auto index = static_cast<std::size_t>(

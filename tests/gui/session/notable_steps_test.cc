@@ -7,18 +7,18 @@ namespace {
 // Steps until nothing notable is coming, and returns what was printed. Back must then visit the same steps, and Step
 // must visit them again in the recorded history.
 std::string notable_events(HeadlessController& on) {
-  on.set_detail(scene::StepGranularity::Notable);
+  on.narrator().set_detail(scene::StepGranularity::Notable);
   on.console.clear();
   std::vector<std::size_t> stops;
-  while (stops.size() < 100 && on.step()) stops.push_back(on.position());
+  while (stops.size() < 100 && on.stepper().step()) stops.push_back(on.position());
   const std::string out = on.console;
   EXPECT_LT(stops.size(), 100U) << out;
   for (std::size_t i = stops.size(); i > 1; --i) {
-    EXPECT_TRUE(on.back());
+    EXPECT_TRUE(on.stepper().back());
     EXPECT_EQ(on.position(), stops[i - 2]) << out;
   }
   for (std::size_t i = 1; i < stops.size(); ++i) {
-    EXPECT_TRUE(on.step());
+    EXPECT_TRUE(on.stepper().step());
     EXPECT_EQ(on.position(), stops[i]);
   }
   EXPECT_EQ(on.branches().size(), 1U);
@@ -27,24 +27,24 @@ std::string notable_events(HeadlessController& on) {
 
 TEST(NotableSteps, TheFirstNotableStepIsTheElectionAndSteppingBackReturnsToTheStart) {
   HeadlessController on;
-  ASSERT_TRUE(on.step_notable());
+  ASSERT_TRUE(on.stepper().step_notable());
   on.type("expect leader != none | back | expect leader == none | forward");
-  EXPECT_TRUE(on.back_notable());
+  EXPECT_TRUE(on.stepper().back_notable());
   EXPECT_EQ(on.position(), 0U);
 }
 
 TEST(NotableSteps, TheCursorAndTheClockDoNotMoveWhenNoNotableEventIsComing) {
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   const std::string before = contents_of(on);
-  EXPECT_FALSE(on.step_notable());
+  EXPECT_FALSE(on.stepper().step_notable());
   EXPECT_THAT(on.error_message(), ::testing::HasSubstr("No notable event is coming"));
   EXPECT_EQ(contents_of(on), before);
 }
 
 TEST(NotableSteps, SteppingThroughAWriteStopsAtItsCommitAndItsResponse) {
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   on.type("put /registry/pods/default/a 1 &");
   EXPECT_THAT(notable_events(on), ::testing::ContainsRegex("Committed.*receives OK"));
 }
@@ -73,7 +73,7 @@ TEST(NotableSteps, WatchersSnapshotsLeasesAndErrorsAreNotable) {
 
 TEST(NotableSteps, APartitionIsOneNotableEventAndABreakpointStopsTheSteppingEarly) {
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   const std::size_t start = on.position();
   on.type("partition leader");
   const std::size_t parted = on.position();

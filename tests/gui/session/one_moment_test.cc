@@ -21,29 +21,29 @@ void finish_background_work(HeadlessController& on) {
 TEST(OneMoment, TheHeadlineItsLinkAndWhyStayOnOneStepWhenTheGranularityChanges) {
   using enum scene::StepGranularity;
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   on.explainer().open();
   for (const char* lines :
        {"crash n1|repeat 3 put a %|restart n1|run 1s", "back 7", "step 1500", "jump 300"}) {
     on.type(lines);
     for (const auto detail : {Engineer, Student, Storage}) {
       SCOPED_TRACE(lines);
-      on.set_detail(detail);
+      on.narrator().set_detail(detail);
       finish_background_work(on);
       const std::size_t step = on.cursor_narration().position;
-      EXPECT_EQ(on.headline_source_step(), step);
+      EXPECT_EQ(on.narrator().headline_source_step(), step);
       EXPECT_EQ(on.explainer().model().answer.question.position, step);
       EXPECT_EQ(on.cursor_narration().telling.sentence.text.starts_with("Earlier: "),
                 step < on.position());
-      EXPECT_EQ(on.headline_moment().empty(), step == on.position());
+      EXPECT_EQ(on.narrator().headline_moment().empty(), step == on.position());
     }
   }
 }
 
 TEST(OneMoment, ABreakpointOnAMinorStepIsWhatTheHeadlineReports) {
   HeadlessController on;
-  on.explore();
-  on.set_detail(scene::StepGranularity::Student);
+  on.files().explore();
+  on.narrator().set_detail(scene::StepGranularity::Student);
   on.type("break message MsgHeartbeatResp|continue within 1s");
   EXPECT_EQ(on.cursor_narration().position, on.position());
   EXPECT_NE(on.cursor_narration().telling.sentence.text, "");
@@ -51,7 +51,7 @@ TEST(OneMoment, ABreakpointOnAMinorStepIsWhatTheHeadlineReports) {
 
 TEST(OneMoment, ASelectedRequestSurvivesTimeTravelButNotANewRequestOrAnotherBranch) {
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   const scene::Ref request{.kind = scene::Ref::Kind::Request, .text = "r2"};
   on.select(request);
   on.type("back 200|forward 200|run 100ms");
@@ -86,15 +86,15 @@ TEST(NothingOutlivesItsRun, AHashIsNotReusedForOtherValuesAtTheSameRevision) {
 
 TEST(NothingOutlivesItsRun, AScriptOpensOnItsOwnClusterAndANewClusterDoesNotTakeItsTitle) {
   HeadlessController on;
-  ASSERT_TRUE(on.open({on.write("five.crank", "# Five\ncluster 5\nstep 9\n")}));
+  ASSERT_TRUE(on.files().open({on.write("five.crank", "# Five\ncluster 5\nstep 9\n")}));
   EXPECT_THAT(on.cursor_narration().telling.sentence.text, ::testing::StartsWith("5 members"));
-  const RunId script = on.current_run().id;
+  const RunId script = on.switcher().current_run().id;
 
   on.type("cluster 1");
-  EXPECT_EQ(on.current_run().name, "My cluster");
+  EXPECT_EQ(on.switcher().current_run().name, "My cluster");
   EXPECT_FALSE(on.lab().is_open() || on.interpreter().in_lab());
 
-  ASSERT_TRUE(on.switch_run(script));
+  ASSERT_TRUE(on.switcher().switch_run(script));
   on.lab_player().continue_lab();
   EXPECT_EQ(on.world().member_count(), 5U);
   EXPECT_EQ(on.position(), 9U);
@@ -102,19 +102,19 @@ TEST(NothingOutlivesItsRun, AScriptOpensOnItsOwnClusterAndANewClusterDoesNotTake
 
 TEST(NothingOutlivesItsRun, APinnedBaseEndsWithItsPartOfTheLab) {
   HeadlessController on;
-  ASSERT_TRUE(on.open_lab(on.write_lab(), Stepping::Reader));
+  ASSERT_TRUE(on.files().open_lab(on.write_lab(), Stepping::Reader));
   while (!on.lab().task) ASSERT_TRUE(on.lab_player().continue_lab());
   on.type("put x 1");
-  on.pin_base();
+  on.narrator().pin_base();
   on.lab_player().begin_part(1);
-  EXPECT_FALSE(on.has_pinned_base());
+  EXPECT_FALSE(on.narrator().has_pinned_base());
 }
 
 TEST(NothingOutlivesItsRun, WhyClosesWithItsRunAndWithItsPartOfTheLab) {
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   on.explainer().open();
-  ASSERT_TRUE(on.open_lab(on.write_lab(), Stepping::Reader));
+  ASSERT_TRUE(on.files().open_lab(on.write_lab(), Stepping::Reader));
   EXPECT_FALSE(on.explainer().is_open());
   on.explainer().open();
   on.lab_player().begin_part(1);
@@ -123,10 +123,10 @@ TEST(NothingOutlivesItsRun, WhyClosesWithItsRunAndWithItsPartOfTheLab) {
 
 TEST(HitCounts, AreSavedWithTheRunButAreNoEdit) {
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   on.type("break hit 3 message MsgHeartbeat|continue within 1s|save " + on.path("a.orrery"));
   HeadlessController other;
-  ASSERT_TRUE(other.open({on.path("a.orrery")}));
+  ASSERT_TRUE(other.files().open({on.path("a.orrery")}));
   EXPECT_EQ(other.breakpoints().at(0).hits, 3U);
   other.type("reverse-continue");
   EXPECT_EQ(other.breakpoints().at(0).hits, 4U);
@@ -177,7 +177,7 @@ class StoppingController : public HeadlessController {
 
 TEST(WhatIfReplay, PollsTheFrontEndThroughoutAndCanBeStoppedAtAnyPoint) {
   StoppingController on;
-  on.explore();
+  on.files().explore();
   on.type("partition n3");
   const std::string what_if = text("why without {}", on.position());
   on.execute("put a 1 --endpoints=n3");
@@ -221,7 +221,7 @@ TEST(TimelineFlags, ViolationsAfterTheCursorAreFlaggedOnTheirBranchOnly) {
   on.type("jump 5|save " + on.path("early.orrery"));
   EXPECT_EQ(violation_flags(on), at_end);
   HeadlessController fresh;
-  ASSERT_TRUE(fresh.open({on.path("early.orrery")}));
+  ASSERT_TRUE(fresh.files().open({on.path("early.orrery")}));
   EXPECT_TRUE(fresh.has_pending_checks());
   EXPECT_EQ(violation_flags(fresh), at_end);
   on.type("crash n1|step 10|back 5");

@@ -16,15 +16,15 @@ TEST(OpenRuns, EveryCommandThatReplacesARunLeavesTheOldOneOpen) {
                                 "counterexample commit_own_term at 0",
                                 "load " + on.path("a.orrery"), "open " + on.path("a.orrery"),
                                 "load " + script, "include " + script, "include " + failing}) {
-    on.begin_again();
+    on.files().begin_again();
     on.type("step 9 | mark m | back 2 | crash n1");
-    const RunId mine = on.current_run().id;
+    const RunId mine = on.switcher().current_run().id;
     const std::string contents = contents_of(on);
     on.execute(line);
-    EXPECT_NE(on.current_run().id, mine) << line;
+    EXPECT_NE(on.switcher().current_run().id, mine) << line;
     EXPECT_FALSE(on.has_unsaved()) << line;
-    EXPECT_TRUE(on.undo());
-    EXPECT_EQ(on.current_run().id, mine) << line;
+    EXPECT_TRUE(on.stepper().undo());
+    EXPECT_EQ(on.switcher().current_run().id, mine) << line;
     EXPECT_EQ(contents_of(on), contents) << line;
     EXPECT_TRUE(on.has_unsaved()) << line;
   }
@@ -42,16 +42,16 @@ TEST(OpenRuns, ANewRunReplacesAnUntouchedEmptyClusterOrAnUneditedCopyOfItself) {
 TEST(OpenRuns, AnEditedRunIsClosedOnlyWhenTheCallerConfirms) {
   HeadlessController on;
   on.type("step 3");
-  const RunId first = on.current_run().id;
-  on.open_beside(on.timeline(), "Shrunk");
-  const RunId second = on.current_run().id;
+  const RunId first = on.switcher().current_run().id;
+  on.files().open_beside(on.timeline(), "Shrunk");
+  const RunId second = on.switcher().current_run().id;
   EXPECT_THAT(on.run_names(), ElementsAre("My cluster*", "Shrunk*"));
-  EXPECT_FALSE(on.close_run(first));
+  EXPECT_FALSE(on.switcher().close_run(first));
   EXPECT_EQ(on.error_message(), "My cluster has unsaved work.");
-  EXPECT_TRUE(on.close_run(second, Unsaved::Discard));
-  EXPECT_EQ(on.current_run().id, first);
-  EXPECT_FALSE(on.switch_run(second));
-  EXPECT_TRUE(on.close_run(first, Unsaved::Discard));
+  EXPECT_TRUE(on.switcher().close_run(second, Unsaved::Discard));
+  EXPECT_EQ(on.switcher().current_run().id, first);
+  EXPECT_FALSE(on.switcher().switch_run(second));
+  EXPECT_TRUE(on.switcher().close_run(first, Unsaved::Discard));
   EXPECT_THAT(on.run_names(), ElementsAre("My cluster"));
   EXPECT_EQ(on.position(), 0U);
 }
@@ -60,41 +60,41 @@ TEST(OpenRuns, ARunWhoseFileIsOverwrittenByAnotherRunIsMarkedUnsaved) {
   HeadlessController on;
   on.type("step 3 | save " + on.path("a.orrery") + " | cluster 1 | save " + on.path("a.orrery"));
   EXPECT_THAT(on.run_names(), ElementsAre("a.orrery (earlier)*", "a.orrery"));
-  EXPECT_EQ(on.open_runs()[0].file, "");
+  EXPECT_EQ(on.switcher().open_runs()[0].file, "");
 }
 
 TEST(OpenRuns, ALabOpensBesideTheCurrentRunAndKeepsItsStateAcrossSwitches) {
   HeadlessController on;
   on.type("step 3");
-  const RunId mine = on.current_run().id;
-  ASSERT_TRUE(on.open_lab("1", Stepping::Reader));
+  const RunId mine = on.switcher().current_run().id;
+  ASSERT_TRUE(on.files().open_lab("1", Stepping::Reader));
   on.lab_player().continue_lab();
   EXPECT_THAT(on.run_names(), ElementsAre("My cluster*", "Lab 1: Writes and watches"));
-  const RunId lab = on.current_run().id;
+  const RunId lab = on.switcher().current_run().id;
   const LabState state = on.lab();
   const std::string contents = contents_of(on);
-  ASSERT_TRUE(on.switch_run(mine));
+  ASSERT_TRUE(on.switcher().switch_run(mine));
   EXPECT_FALSE(on.lab().is_open());
-  ASSERT_TRUE(on.switch_run(lab));
+  ASSERT_TRUE(on.switcher().switch_run(lab));
   EXPECT_EQ(on.lab(), state);
   EXPECT_EQ(contents_of(on), contents);
-  ASSERT_TRUE(on.open_lab("2", Stepping::Reader));
+  ASSERT_TRUE(on.files().open_lab("2", Stepping::Reader));
   EXPECT_THAT(on.run_names(), ElementsAre("My cluster*", "Lab 2: Crashes and partitions"));
 }
 
 TEST(OpenRuns, EditsMadeWhileAScriptIsPausedAreKeptAsASeparateRunWhenItContinues) {
   HeadlessController on;
-  ASSERT_TRUE(on.open({on.write("a.crank", kTwoPartLab)}));
+  ASSERT_TRUE(on.files().open({on.write("a.crank", kTwoPartLab)}));
   on.lab_player().continue_lab();
   on.type("step 3");
   on.lab_player().continue_lab();
-  EXPECT_EQ(on.open_runs().size(), 1U) << "stepping alone is no work";
+  EXPECT_EQ(on.switcher().open_runs().size(), 1U) << "stepping alone is no work";
   on.type("crash n2");
   const std::string contents = contents_of(on);
   on.lab_player().continue_lab();
-  ASSERT_EQ(on.open_runs().size(), 2U);
+  ASSERT_EQ(on.switcher().open_runs().size(), 2U);
   EXPECT_TRUE(on.world().member(2).up());
-  ASSERT_TRUE(on.switch_run(on.open_runs()[1].id));
+  ASSERT_TRUE(on.switcher().switch_run(on.switcher().open_runs()[1].id));
   EXPECT_EQ(contents_of(on), contents);
   EXPECT_TRUE(on.has_unsaved());
   EXPECT_FALSE(on.interpreter().in_lab());
@@ -103,23 +103,23 @@ TEST(OpenRuns, EditsMadeWhileAScriptIsPausedAreKeptAsASeparateRunWhenItContinues
 TEST(OpenRuns, WorkOnALabTaskIsSavedInTheProgressFileOrElseKeptAsAnOpenRun) {
   for (const bool is_recorded : {true, false}) {
     HeadlessController on;
-    ASSERT_TRUE(
-        on.open_lab(on.write_lab(), Stepping::Reader, is_recorded ? on.path("record.json") : ""));
+    ASSERT_TRUE(on.files().open_lab(on.write_lab(), Stepping::Reader,
+                                    is_recorded ? on.path("record.json") : ""));
     while (!on.lab().task) ASSERT_TRUE(on.lab_player().continue_lab());
     on.type("put x 1 | mark m | back 5 | put b 2");
     const std::string contents = contents_of(on);
     EXPECT_EQ(on.has_unsaved(), !is_recorded);
     ASSERT_TRUE(on.lab_player().begin_part(1));
-    ASSERT_EQ(on.open_runs().size(), is_recorded ? 1U : 2U);
+    ASSERT_EQ(on.switcher().open_runs().size(), is_recorded ? 1U : 2U);
     ASSERT_TRUE(is_recorded ? on.lab_player().look_back(0, 0)
-                            : on.switch_run(on.open_runs()[1].id));
+                            : on.switcher().switch_run(on.switcher().open_runs()[1].id));
     EXPECT_EQ(contents_of(on), contents);
   }
 }
 
 TEST(OpenRuns, WorkOnAnotherBranchOfASavedLabRunCountsAsAnEdit) {
   HeadlessController on;
-  ASSERT_TRUE(on.open({on.write("a.crank", kTwoPartLab)}));
+  ASSERT_TRUE(on.files().open({on.write("a.crank", kTwoPartLab)}));
   on.lab_player().continue_lab();
   on.type("branch b | save " + on.path("a.orrery") + " | crash n1 | switch main");
   EXPECT_TRUE(on.has_unsaved());
@@ -127,12 +127,12 @@ TEST(OpenRuns, WorkOnAnotherBranchOfASavedLabRunCountsAsAnEdit) {
 
 TEST(OpenRuns, TheExampleClusterHasALeaderKeysAndRangeWatchersAndIsNotEdited) {
   HeadlessController on;
-  on.explore();
+  on.files().explore();
   EXPECT_THAT(on.run_names(), ElementsAre("Example cluster"));
   on.type("expect leader != none and settled and leader.keys == 4 and violations == 0");
   on.type(text("expect n{}.watchers(synced) == 4 and events(w1) == 3", on.shown_member()));
   EXPECT_FALSE(on.has_unsaved());
-  on.begin_again();
+  on.files().begin_again();
   EXPECT_EQ(on.position(), 0U);
 }
 
@@ -148,22 +148,22 @@ TEST(OpenRuns, BranchesAreListedAndSwitched) {
 
 TEST(OpenRuns, ANewClusterInALabHasItsOwnTitleUntilTheLabGoesOn) {
   HeadlessController on;
-  ASSERT_TRUE(on.open_lab(on.write_lab(), Stepping::Reader));
+  ASSERT_TRUE(on.files().open_lab(on.write_lab(), Stepping::Reader));
   on.type("cluster 5");
-  EXPECT_EQ(on.current_run().name, "New cluster in Lab 77: a small one");
+  EXPECT_EQ(on.switcher().current_run().name, "New cluster in Lab 77: a small one");
   on.lab_player().continue_lab();
-  EXPECT_EQ(on.current_run().name, "Lab 77: a small one");
+  EXPECT_EQ(on.switcher().current_run().name, "Lab 77: a small one");
 }
 
 TEST(OpenRuns, ARunFromAFormOpensBesideALabAndStaysOutOfItsRecord) {
   HeadlessController on;
-  ASSERT_TRUE(on.open_lab(on.write_lab(), Stepping::Reader, on.path("record.json")));
+  ASSERT_TRUE(on.files().open_lab(on.write_lab(), Stepping::Reader, on.path("record.json")));
   while (!on.lab().task) ASSERT_TRUE(on.lab_player().continue_lab());
   on.type("put x 1");
   const std::string contents = contents_of(on);
   ASSERT_TRUE(on.attempt({"cluster 5"}));
   EXPECT_FALSE(on.lab().is_open() || on.interpreter().in_lab());
-  ASSERT_TRUE(on.undo());
+  ASSERT_TRUE(on.stepper().undo());
   EXPECT_EQ(contents_of(on), contents);
   ASSERT_TRUE(on.lab_player().look_back(0, 0));
   EXPECT_EQ(contents_of(on), contents);
@@ -171,16 +171,16 @@ TEST(OpenRuns, ARunFromAFormOpensBesideALabAndStaysOutOfItsRecord) {
 
 TEST(OpenRuns, AnExampleReplacesItsUneditedCopy) {
   HeadlessController on;
-  on.explore();
-  on.open_example(on.timeline(), "Figure");
-  on.open_example(on.timeline(), "Figure");
+  on.files().explore();
+  on.files().open_example(on.timeline(), "Figure");
+  on.files().open_example(on.timeline(), "Figure");
   EXPECT_THAT(on.run_names(), ElementsAre("Example cluster", "Figure"));
 }
 
 TEST(OpenRuns, AScriptEchoesNeitherItsQuietCommandsNorItsGoals) {
   HeadlessController on;
-  ASSERT_TRUE(on.open({on.write("a.crank", "quietly " + std::string(kTwoPartLab))}));
-  on.play_to_harm();
+  ASSERT_TRUE(on.files().open({on.write("a.crank", "quietly " + std::string(kTwoPartLab))}));
+  on.files().play_to_harm();
   EXPECT_THAT(on.console, ::testing::HasSubstr("put c 3"));
   EXPECT_THAT(on.console, ::testing::Not(::testing::ContainsRegex("quietly|goal any|task Write")));
 }

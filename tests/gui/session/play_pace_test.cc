@@ -19,7 +19,7 @@ class Playing : public ::testing::Test {
   };
 
   void SetUp() override {
-    on_.set_detail(scene::StepGranularity::Student);
+    on_.narrator().set_detail(scene::StepGranularity::Student);
     on_.type("cluster 3|until leader != none|settle");
   }
 
@@ -27,7 +27,7 @@ class Playing : public ::testing::Test {
   std::vector<Shown> play(int at_most, std::size_t end = SIZE_MAX) {
     std::vector<Shown> out;
     while (total_of(out) < at_most) {
-      const std::optional<int> stay = on_.play_tick(end);
+      const std::optional<int> stay = on_.stepper().play_tick(end);
       while (on_.run_deferred()) {
       }
       out.push_back({std::string(on_.cursor_narration().telling.sentence.kind), stay.value_or(0)});
@@ -65,7 +65,7 @@ TEST_F(Playing, AnElectionIsShownEventByEventAndItsOutcomeStaysLongest) {
 
 TEST_F(Playing, IdleTimePassesFasterThanRealTimeButNotWithoutBound) {
   for (const auto size : {scene::StepGranularity::Engineer, scene::StepGranularity::Notable}) {
-    on_.set_detail(size);
+    on_.narrator().set_detail(size);
     on_.type("run 1s");
     const Nanos before = on_.world().now();
     const int real = total_of(play(2'000));
@@ -111,7 +111,7 @@ TEST_F(Playing, ItLingersOnARotationOfTheIntervalTree) {
   on_.type("watch a d|watch c h|watch f k &");
   std::optional<int> stay;
   for (int i = 0; i < 9 && !stay; ++i) {
-    const std::optional<int> shown = on_.play_tick();
+    const std::optional<int> shown = on_.stepper().play_tick();
     const auto edits = on_.branch_summary().changes().all(narration::ChangeTopic::Tree);
     if (edits.size() == 3 && edits.back().position == on_.position()) stay = shown;
   }
@@ -131,7 +131,7 @@ TEST_F(Playing, TheSpeedScalesTheTimeAndNotTheStops) {
   const std::size_t end = on_.position();
   on_.jump(0);
   const std::vector<Shown> normal = play(1'000'000, end);
-  on_.play_pace().set_speed(kNormalPlaySpeed - 1);
+  on_.stepper().play_pace().set_speed(kNormalPlaySpeed - 1);
   on_.jump(0);
   const std::vector<Shown> slow = play(1'000'000, end);
   EXPECT_EQ(slow.size(), normal.size());

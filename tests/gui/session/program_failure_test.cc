@@ -59,7 +59,7 @@ class PlantedMistake : public ::testing::Test {
         std::ranges::find_if(lost, [](const auto& one) { return !one.run.empty(); });
     ASSERT_NE(failed, lost.end());
     feedback_ = failed->why;
-    ASSERT_TRUE(on_.open({on_.write("failure.orrery", failed->run)}));
+    ASSERT_TRUE(on_.files().open({on_.write("failure.orrery", failed->run)}));
     on_.type(on_.explainer().apply("why failure"));
   }
 
@@ -69,7 +69,7 @@ class PlantedMistake : public ::testing::Test {
     ASSERT_EQ(link->file, "node.py");
     EXPECT_THAT(link->sentence, HasSubstr(sentence));
     EXPECT_THAT(std::string(lines_in(code_).at(link->line - 1)), HasSubstr(code));
-    EXPECT_EQ(on_.headline_source().text, text("node.py:{}", link->line));
+    EXPECT_EQ(on_.narrator().headline_source().text, text("node.py:{}", link->line));
     EXPECT_THAT(feedback_, HasSubstr(text("first mistake is at step {}:", on_.position())));
   }
 

@@ -57,8 +57,8 @@ class RandomUser {
         line.starts_with("unpin") || line.starts_with("delete") || line.starts_with("forget");
     if (removes && on.lab().is_open()) return;
     switch (below(12)) {
-      case 0: on.undo(); break;
-      case 1: on.step(); break;
+      case 0: on.stepper().undo(); break;
+      case 1: on.stepper().step(); break;
       case 2: on.switch_branch(on.branches()[below(on.branches().size())].name); break;
       default: on.execute(line);
     }
@@ -77,19 +77,19 @@ class RandomUser {
   void change_runs() {
     if (on.lab().is_open() && below(4) != 0) return move_in_lab();
     const std::string file = on.path(text("{}.orrery", below(3)));
-    const RunId some = on.open_runs()[below(on.open_runs().size())].id;
+    const RunId some = on.switcher().open_runs()[below(on.switcher().open_runs().size())].id;
     switch (below(12)) {
-      case 0: on.begin_again(); break;
-      case 1: on.explore(); break;
+      case 0: on.files().begin_again(); break;
+      case 1: on.files().explore(); break;
       case 2: on.execute("cluster 3 --seed 2"); break;
       case 3: on.execute("counterexample one_vote_per_term at 20"); break;
       case 4: on.execute("load " + file); break;
-      case 5: (void)on.open({file}); break;
-      case 6: (void)on.save_as(on.path(text("{}.orrery", ++files))); break;
-      case 7: on.close_run(some); break;
-      case 8: (void)on.open({on.write("lab.crank", kTwoPartLab)}); break;
-      case 9: (void)on.open({on.write_lab()}, Stepping::Reader); break;
-      default: on.switch_run(some);
+      case 5: (void)on.files().open({file}); break;
+      case 6: (void)on.files().save_as(on.path(text("{}.orrery", ++files))); break;
+      case 7: on.switcher().close_run(some); break;
+      case 8: (void)on.files().open({on.write("lab.crank", kTwoPartLab)}); break;
+      case 9: (void)on.files().open({on.write_lab()}, Stepping::Reader); break;
+      default: on.switcher().switch_run(some);
     }
   }
 
@@ -105,13 +105,13 @@ TEST(RandomActions, ASavedRunReopensWithTheSameBranchesMarksBreakpointsPinsAndSt
   for (std::uint32_t seed = 1; seed <= 20; ++seed) {
     RandomUser user(seed);
     HeadlessController& on = user.on;
-    if (seed % 2 == 0) on.explore();
+    if (seed % 2 == 0) on.files().explore();
     for (int round = 0; round < 3; ++round) {
       for (int i = 0; i < 25; ++i) user.edit();
       const std::string contents = contents_of(on);
-      ASSERT_TRUE(on.save_as(on.path("a.orrery")));
-      ASSERT_TRUE(on.close_run(on.current_run().id));
-      const auto opened = on.open({on.path("a.orrery")});
+      ASSERT_TRUE(on.files().save_as(on.path("a.orrery")));
+      ASSERT_TRUE(on.switcher().close_run(on.switcher().current_run().id));
+      const auto opened = on.files().open({on.path("a.orrery")});
       ASSERT_TRUE(opened) << "seed " << seed << ": " << opened.error().detail;
       ASSERT_EQ(contents_of(on), contents) << "seed " << seed << "\n" << on.console;
       for (const auto line : split_fields(contents, "\n"))
@@ -139,12 +139,12 @@ std::set<std::size_t> steps_of(sim::Timeline timeline) {
 // Visits every open run and every file that the user has saved.
 std::set<std::size_t> reachable_steps(RandomUser& user) {
   std::set<std::size_t> out;
-  const RunId current = user.on.current_run().id;
-  for (const OpenRun& one : user.on.open_runs()) {
-    EXPECT_TRUE(user.on.switch_run(one.id));
+  const RunId current = user.on.switcher().current_run().id;
+  for (const OpenRun& one : user.on.switcher().open_runs()) {
+    EXPECT_TRUE(user.on.switcher().switch_run(one.id));
     out.merge(steps_of(user.on.timeline()));
   }
-  user.on.switch_run(current);
+  user.on.switcher().switch_run(current);
   for (int no = 0; no <= user.files; ++no) {
     out.merge(steps_of(*course::read_and_replay(user.on.path(text("{}.orrery", no)))));
   }
@@ -156,7 +156,7 @@ TEST(RandomActions, NoActionMakesAStepOfTheUserUnreachableWithoutAConfirmation) 
   for (std::uint32_t seed = 1; seed <= 24; ++seed) {
     RandomUser user(seed);
     if (seed % 3 == 0) {
-      ASSERT_TRUE(user.on.open({user.on.write_lab()}, Stepping::Reader));
+      ASSERT_TRUE(user.on.files().open({user.on.write_lab()}, Stepping::Reader));
     }
     std::set<std::size_t> made;
     for (int i = 0; i < 80; ++i) {

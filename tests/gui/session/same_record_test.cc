@@ -63,7 +63,7 @@ std::string record_in_terminal(const course::Lab& lab, const std::vector<PartInp
 std::string record_in_controller(const course::Lab& lab, const std::vector<PartInput>& parts,
                                  const HeadlessController::Policy& policy) {
   HeadlessController on(policy);
-  EXPECT_TRUE(on.open_lab(lab.folder, Stepping::Reader, on.path("record.json")));
+  EXPECT_TRUE(on.files().open_lab(lab.folder, Stepping::Reader, on.path("record.json")));
   for (std::size_t at = 0; at < parts.size(); ++at) {
     on.lab_player().begin_part(at);
     auto answer = parts[at].answers.begin();

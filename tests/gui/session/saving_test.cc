@@ -17,7 +17,7 @@ constexpr std::string_view kTwoBranches =
     "2 | back 3";
 
 std::string saved_bytes(HeadlessController& on, std::string_view name = "a.orrery") {
-  EXPECT_TRUE(on.save_as(on.path(name)));
+  EXPECT_TRUE(on.files().save_as(on.path(name)));
   return platform::read_file(on.path(name)).value_or("");
 }
 
@@ -38,7 +38,7 @@ TEST(Saving, BranchesMarksPinsBreakpointsAndThePositionAreReopened) {
   EXPECT_THAT(bytes, StartsWith("orrery 2\n"));
 
   HeadlessController second;
-  ASSERT_TRUE(second.open({first.path("a.orrery")}));
+  ASSERT_TRUE(second.files().open({first.path("a.orrery")}));
   EXPECT_EQ(contents_of(second), contents_of(first));
   EXPECT_EQ(second.branches().size(), 2U);
   EXPECT_EQ(second.branches()[1].first_command, "put b 2");
@@ -66,7 +66,7 @@ TEST(Saving, ARestoredBreakpointStopsTheRun) {
   HeadlessController on;
   on.type("break leader != none");
   saved_bytes(on);
-  ASSERT_TRUE(on.open({on.path("a.orrery")}));
+  ASSERT_TRUE(on.files().open({on.path("a.orrery")}));
   EXPECT_THAT(on.output_of("continue"), HasSubstr("breakpoint 1 at step"));
 }
 
@@ -75,12 +75,12 @@ TEST(Saving, ASourceBreakpointFollowsItsFunctionWhenLinesHaveMoved) {
   const std::string line = debugger::to_text(commit_site());
   on.type("break " + line);
   const std::string bytes = saved_bytes(on);
-  ASSERT_TRUE(
-      on.open({on.write("moved.orrery", with_replaced(bytes, line, "replication.cc:900"))}));
+  ASSERT_TRUE(on.files().open(
+      {on.write("moved.orrery", with_replaced(bytes, line, "replication.cc:900"))}));
   ASSERT_EQ(on.breakpoints().size(), 1U);
   EXPECT_EQ(on.breakpoints()[0].trigger.site, commit_site());
 
-  ASSERT_TRUE(on.open(
+  ASSERT_TRUE(on.files().open(
       {on.write("gone.orrery", with_replaced(bytes, "source-break 1 ", "source-break 1 x"))}));
   EXPECT_TRUE(on.breakpoints().empty());
   EXPECT_THAT(on.console, HasSubstr("breakpoint 1 was not restored: this release has no function"));
@@ -102,7 +102,7 @@ TEST(Saving, TheBranchFlagWritesFileFormat1AndLeavesTheRunMarkedUnsaved) {
   EXPECT_TRUE(on.has_unsaved());
   on.type("save " + on.path("one.crank"));
   EXPECT_TRUE(on.has_unsaved());
-  EXPECT_EQ(on.current_run().file, "");
+  EXPECT_EQ(on.switcher().current_run().file, "");
 }
 
 TEST(Saving, ToolsReplayTheCurrentBranchOfAMultiBranchFileToItsEnd) {
@@ -153,14 +153,14 @@ TEST(Saving, ACorruptFileIsRejectedWithALineNumberAndTheCurrentRunIsUnchanged) {
   };
   const std::string before = contents_of(on);
   for (const auto& [old, with, error] : rows) {
-    const auto opened = on.open({on.write("bad.orrery", with_replaced(bytes, old, with))});
+    const auto opened = on.files().open({on.write("bad.orrery", with_replaced(bytes, old, with))});
     ASSERT_FALSE(opened) << with;
     EXPECT_THAT(opened.error().detail, HasSubstr(error));
     EXPECT_THAT(opened.error().detail, ::testing::ContainsRegex("bad.orrery:[0-9]+:[0-9]+: "));
     EXPECT_FALSE(on.execute("load " + on.path("bad.orrery")));
   }
   EXPECT_EQ(contents_of(on), before);
-  EXPECT_EQ(on.open_runs().size(), 1U);
+  EXPECT_EQ(on.switcher().open_runs().size(), 1U);
 }
 
 TEST(Saving, BlanksAndCarriageReturnsAtTheEndsOfLinesChangeNothing) {
@@ -188,7 +188,7 @@ TEST(Saving, AFileThatIsCutShortAnywhereIsRefused) {
 TEST(Saving, SaveWritesInPlaceOnceTheRunHasAFile) {
   HeadlessController on;
   on.type("step 3");
-  EXPECT_FALSE(on.save());
+  EXPECT_FALSE(on.files().save());
   saved_bytes(on, "my run.orrery");
   EXPECT_THAT(on.run_names(), ::testing::ElementsAre("my run.orrery"));
   on.type("back");
@@ -199,18 +199,18 @@ TEST(Saving, SaveWritesInPlaceOnceTheRunHasAFile) {
     on.type(edit);
     EXPECT_TRUE(on.has_unsaved()) << edit;
     EXPECT_GT(on.runs_notifications, notified);
-    ASSERT_TRUE(on.save());
+    ASSERT_TRUE(on.files().save());
     EXPECT_FALSE(on.has_unsaved());
   }
   HeadlessController other;
-  ASSERT_TRUE(other.open({on.path("my run.orrery")}));
+  ASSERT_TRUE(other.files().open({on.path("my run.orrery")}));
   EXPECT_EQ(contents_of(other), contents_of(on));
 }
 
 TEST(Saving, AFailedSaveLeavesTheRunMarkedUnsaved) {
   HeadlessController on;
   on.type("step 3");
-  const auto saved = on.save_as(on.path("missing/a.orrery"));
+  const auto saved = on.files().save_as(on.path("missing/a.orrery"));
   ASSERT_FALSE(saved);
   EXPECT_THAT(saved.error().detail, HasSubstr("missing/a.orrery"));
   EXPECT_THAT(on.run_names(), ::testing::ElementsAre("My cluster*"));
@@ -219,26 +219,26 @@ TEST(Saving, AFailedSaveLeavesTheRunMarkedUnsaved) {
 TEST(Saving, AnIncrementalAutosaveEqualsAFullSaveAndIsRecoveredAsUnsaved) {
   HeadlessController on;
   on.type("until leader != none");
-  const RunId id = on.current_run().id;
-  EXPECT_EQ(on.draft(id, 10), std::nullopt);
+  const RunId id = on.switcher().current_run().id;
+  EXPECT_EQ(on.files().draft(id, 10), std::nullopt);
   on.type(kTwoBranches);
   on.type("switch main | put c 3");
   const std::string contents = contents_of(on);
-  const Result<std::string> whole = on.saved_text();
-  on.begin_again();
+  const Result<std::string> whole = on.files().saved_text();
+  on.files().begin_again();
   std::optional<std::string> draft;
-  while (!draft) draft = on.draft(id, 50);
+  while (!draft) draft = on.files().draft(id, 50);
   EXPECT_EQ(*draft, whole);
 
-  ASSERT_TRUE(on.recover(on.write("123.orrery", *draft)));
+  ASSERT_TRUE(on.files().recover(on.write("123.orrery", *draft)));
   EXPECT_EQ(contents_of(on), contents);
   EXPECT_TRUE(on.has_unsaved());
-  EXPECT_EQ(on.current_run().file, "");
+  EXPECT_EQ(on.switcher().current_run().file, "");
 }
 
 class SavedView : public ::testing::Test {
  protected:
-  SavedView() { on_.set_detail(scene::StepGranularity::Change); }
+  SavedView() { on_.narrator().set_detail(scene::StepGranularity::Change); }
 
   static void finish(HeadlessController& on) {
     while (on.run_deferred() || on.explainer().has_work()) on.explainer().advance();
@@ -266,16 +266,16 @@ class SavedView : public ::testing::Test {
     const std::string view = view_of(on_);
     std::string bytes = saved_bytes(on_);
     HeadlessController opened;
-    opened.set_detail(on_.detail());
-    EXPECT_TRUE(opened.open({on_.path("a.orrery")}));
+    opened.narrator().set_detail(on_.detail());
+    EXPECT_TRUE(opened.files().open({on_.path("a.orrery")}));
     EXPECT_EQ(view_of(opened), view) << bytes.substr(bytes.find("\nview") + 1);
     EXPECT_EQ(contents_of(opened), contents_of(on_));
     EXPECT_FALSE(opened.has_unsaved());
     HeadlessController loaded;
-    loaded.set_detail(on_.detail());
+    loaded.narrator().set_detail(on_.detail());
     loaded.type("load " + on_.path("a.orrery"));
     EXPECT_EQ(view_of(loaded), view);
-    EXPECT_EQ(loaded.saved_text(), bytes);
+    EXPECT_EQ(loaded.files().saved_text(), bytes);
     return bytes;
   }
 
@@ -293,14 +293,14 @@ TEST_F(SavedView, TheAnswerIsBackAfterAVisitToAnotherRun) {
   fail_a_put();
   click("why link 1");
   const std::string view = view_of(on_);
-  const RunId mine = on_.current_run().id;
+  const RunId mine = on_.switcher().current_run().id;
   on_.type("cluster 1|put a 1");
   EXPECT_FALSE(on_.explainer().is_open());
-  const RunId other = on_.current_run().id;
-  ASSERT_TRUE(on_.switch_run(mine));
+  const RunId other = on_.switcher().current_run().id;
+  ASSERT_TRUE(on_.switcher().switch_run(mine));
   EXPECT_EQ(view_of(on_), view);
-  ASSERT_TRUE(on_.switch_run(other));
-  ASSERT_TRUE(on_.close_run(other, Unsaved::Discard));
+  ASSERT_TRUE(on_.switcher().switch_run(other));
+  ASSERT_TRUE(on_.switcher().close_run(other, Unsaved::Discard));
   EXPECT_EQ(view_of(on_), view);
 }
 
@@ -308,7 +308,7 @@ TEST_F(SavedView, TheHeadlineOfACommandAWaitOrABreakpointIsReopened) {
   on_.type("until leader != none|crash leader|run 5s");
   EXPECT_THAT(expect_same_when_reopened(), HasSubstr("\nview since "));
 
-  on_.step();
+  on_.stepper().step();
   EXPECT_THAT(expect_same_when_reopened(), HasSubstr("\nview waiting "));
 
   on_.type("break message MsgHeartbeat|continue");
@@ -335,8 +335,8 @@ TEST_F(SavedView, ATypedQuestionAndItsRemedyAreReopened) {
 }
 
 TEST_F(SavedView, ABugsHarmAndTheRunWithItsFixAreReopened) {
-  ASSERT_TRUE(on_.open({bug_catalog::find_museum_script("19179").value()}));
-  on_.play_to_harm();
+  ASSERT_TRUE(on_.files().open({bug_catalog::find_museum_script("19179").value()}));
+  on_.files().play_to_harm();
   EXPECT_THAT(expect_same_when_reopened(), HasSubstr("\nview harm "));
   click("why headline");
   click(text("why link {}", on_.explainer().model().answer.links.size()));
@@ -355,7 +355,7 @@ TEST_F(SavedView, ALineThatDoesNotFitIsReportedAndTheRunOpensWithoutIt) {
   const std::string contents = contents_of(on_);
   for (const char* line : {"since 99999", "since x", "why 99999 n1", "why 5 watch w9", "zoom 2"}) {
     HeadlessController opened;
-    ASSERT_TRUE(opened.open({on_.write(
+    ASSERT_TRUE(opened.files().open({on_.write(
         "odd.orrery", with_replaced(bytes, "\nposition ", text("\nview {}\nposition ", line)))}));
     EXPECT_THAT(opened.console, HasSubstr(line));
     EXPECT_EQ(contents_of(opened), contents);

@@ -68,11 +68,11 @@ TEST_F(ScenarioPanelsTest, LocksWithTheDefaultTtlGetTwoHoldersAndWhyIsAboutBoth)
 
 TEST_F(ScenarioPanelsTest, ARunKeepsItsMapAndItsFindsWhileAnotherIsCurrent) {
   find_two_holders();
-  const RunId mine = on.current_run().id;
+  const RunId mine = on.switcher().current_run().id;
   const std::string headline = panels().headline();
   on.type("cluster 1|put a 1");
   EXPECT_FALSE(panels().shows_map());
-  ASSERT_TRUE(on.switch_run(mine));
+  ASSERT_TRUE(on.switcher().switch_run(mine));
   finish();
   EXPECT_TRUE(panels().shows_map());
   EXPECT_EQ(panels().map_model().previewed, 0U);
@@ -121,13 +121,13 @@ TEST_F(ScenarioPanelsTest, AnEditShowsTheOldResultAndUndoReturns) {
   EXPECT_EQ(rows()[3].result, "a = 2");
   EXPECT_EQ(rows()[3].earlier, "a = 1");
   EXPECT_EQ(on.branches().size(), 1U);
-  EXPECT_TRUE(on.undo());
+  EXPECT_TRUE(on.stepper().undo());
   EXPECT_EQ(on.world().digest(), before);
 }
 
 TEST_F(ScenarioPanelsTest, ARunIsEditedUnlessUndoReturnsToWhatWasSaved) {
   on.type("cluster 3|settle|put a 1|run 3s|scenario edit 3 put a 2");
-  ASSERT_TRUE(on.save_as(on.path("run.orrery")));
+  ASSERT_TRUE(on.files().save_as(on.path("run.orrery")));
   on.type("scenario edit 3 put a 3|scenario edit 1 cluster 5|scenario undo");
   EXPECT_TRUE(on.has_unsaved());
   apply("scenario undo");
@@ -160,7 +160,7 @@ TEST_F(ScenarioPanelsTest, ASavedRunKeepsItsExpectations) {
   on.type("cluster 3|settle|put a 1|expect exists(\"a\")|get a");
   const std::vector<std::string> before = texts();
   on.type(text("save {}|cluster 1", on.path("run.orrery")));
-  ASSERT_TRUE(on.open({on.path("run.orrery")}));
+  ASSERT_TRUE(on.files().open({on.path("run.orrery")}));
   EXPECT_EQ(texts(), before);
 }
 
@@ -298,11 +298,12 @@ TEST_F(ScenarioPanelsTest, AResultThatIsNotYetTrueLooksLikeTheFuture) {
 TEST_F(ScenarioPanelsTest, RedoReturnsToWhereUndoWasUntilTheUserActs) {
   on.type("cluster 3|settle|put a 1|put a 2");
   const std::size_t end = on.position();
-  EXPECT_TRUE(on.undo() && on.undo() && on.redo() && on.redo());
+  EXPECT_TRUE(on.stepper().undo() && on.stepper().undo() && on.stepper().redo() &&
+              on.stepper().redo());
   EXPECT_EQ(on.position(), end);
-  EXPECT_TRUE(on.undo());
+  EXPECT_TRUE(on.stepper().undo());
   on.type("put a 3");
-  EXPECT_FALSE(on.redo());
+  EXPECT_FALSE(on.stepper().redo());
 }
 
 TEST_F(ScenarioPanelsTest, ThePromptSuggestsCommandsAndArguments) {
@@ -381,9 +382,9 @@ TEST_F(ScenarioPanelsTest, AKeptFaultIsSavedAndHasItsWhy) {
   const std::vector<std::string> kept = texts();
   apply("scenario why 4");
   EXPECT_THAT(on.explainer().model().answer.question.text, HasSubstr("put"));
-  ASSERT_TRUE(on.save_as(on.path("kept.orrery")));
+  ASSERT_TRUE(on.files().save_as(on.path("kept.orrery")));
   HeadlessController other;
-  ASSERT_TRUE(other.open({on.path("kept.orrery")}));
+  ASSERT_TRUE(other.files().open({on.path("kept.orrery")}));
   EXPECT_EQ(other.scenario_panels().script(), joined(kept, "\n") + "\n");
 }
 
@@ -400,10 +401,11 @@ TEST_F(ScenarioPanelsTest, EscapeStopsTheMapAndLeavesItsCellsUntried) {
 }
 
 TEST_F(ScenarioPanelsTest, AScriptWithoutNarrationOpensAsItsScenario) {
-  ASSERT_TRUE(on.open({on.write("mine.crank", "cluster 3\ncontinue within 2s\nput a 1\n")}));
+  ASSERT_TRUE(
+      on.files().open({on.write("mine.crank", "cluster 3\ncontinue within 2s\nput a 1\n")}));
   EXPECT_FALSE(on.lab().is_open());
   EXPECT_THAT(texts(), ElementsAre("cluster 3", "run 2s", "put a 1"));
-  ASSERT_TRUE(on.open({on.write("told.crank", "cluster 3\nsay Hello.\nsettle\n")}));
+  ASSERT_TRUE(on.files().open({on.write("told.crank", "cluster 3\nsay Hello.\nsettle\n")}));
   EXPECT_TRUE(on.lab().is_open());
   EXPECT_FALSE(panels().is_offered());
 }

@@ -275,7 +275,8 @@ void SentenceCheck::check_run(std::uint32_t seed) {
       check_screen(*this, on, window, tally);
   };
   start_random_run(on, seed);
-  on.set_detail(seed % 2 == 0 ? scene::StepGranularity::Student : scene::StepGranularity::Engineer);
+  on.narrator().set_detail(seed % 2 == 0 ? scene::StepGranularity::Student
+                                         : scene::StepGranularity::Engineer);
   for (int i = 0; i < 8; ++i) {
     const std::string line = random_command(random, seed);
     on.execute(line);

@@ -45,7 +45,7 @@ class BenchController : public Controller {
 // Each branch forks from the end of the one before, so the last has nearly every step. That is the slowest shape,
 // because opening checks the invariants along the current branch.
 void grow_branches(BenchController& on) {
-  on.explore();
+  on.files().explore();
   for (std::size_t branch = 1; branch <= kBenchBranches; ++branch) {
     if (branch > 1) on.must("back 300");
     while (script::total_steps(on.timeline()) < branch * kBenchSteps / kBenchBranches) {
@@ -80,7 +80,7 @@ void open_run(benchmark::State& state, bool summarizes) {
   saved.must("save " + file);
   for ([[maybe_unused]] auto turn : state) {
     BenchController on;
-    check(on.open({file}).has_value(), "the saved run opens");
+    check(on.files().open({file}).has_value(), "the saved run opens");
     benchmark::DoNotOptimize(on.checks().size());
     if (summarizes) on.run_deferred();
     check(on.world().digest() == saved.world().digest(), "it opens at the saved step");

@@ -13,18 +13,19 @@ namespace orrery::gui {
 
 inline scene::Scene panel_scene(HeadlessController& on, const std::string& name, scene::Size size) {
   const scene::PictureRow* row = scene::find_picture_row(name);
-  scene::Scene scene{.now = on.world(),
-                     .before = on.base(),
-                     .selected = on.selected(),
-                     .member = row == nullptr ? on.shown_member() : on.member_for(row->topic),
-                     .evidence = on.cursor_narration().evidence,
-                     .detail = on.detail(),
-                     .viewport_size = size,
-                     .visible = scene::Rect({}, size),
-                     .steps = &on.steps(),
-                     .is_at_rest = true};
+  scene::Scene scene{
+      .now = on.world(),
+      .before = on.base(),
+      .selected = on.selected(),
+      .member = row == nullptr ? on.shown_member() : on.view_members().member_for(row->topic),
+      .evidence = on.cursor_narration().evidence,
+      .detail = on.detail(),
+      .viewport_size = size,
+      .visible = scene::Rect({}, size),
+      .steps = &on.steps(),
+      .is_at_rest = true};
   on.explainer().complete(scene, name);
-  on.offer_member(scene, name);
+  on.view_members().offer_member(scene, name);
   return scene;
 }
 
@@ -34,7 +35,7 @@ inline scene::Picture draw_panel(HeadlessController& on, const std::string& name
 }
 
 inline PanelPlacement placement_in(HeadlessController& on, const LayoutNode& root) {
-  ShownPanels shown{.member = on.member_for(scene::MemberTopic::Store)};
+  ShownPanels shown{.member = on.view_members().member_for(scene::MemberTopic::Store)};
   for_each_panel(root, {1400, 600}, [&](const std::string& name, scene::Size /*size*/) {
     shown.front.push_back(name);
     const bool may_be_empty =

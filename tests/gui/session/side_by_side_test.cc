@@ -59,7 +59,7 @@ class TwoRuns : public ::testing::Test {
     finish();
     scene::Scene scene{.now = on_.world(),
                        .before = on_.base(),
-                       .member = on_.member_for(scene::MemberTopic::Store),
+                       .member = on_.view_members().member_for(scene::MemberTopic::Store),
                        .viewport_size = size,
                        .view = view_,
                        .steps = &on_.steps()};
@@ -154,8 +154,8 @@ class TwoRuns : public ::testing::Test {
 };
 
 TEST_F(TwoRuns, TheDeliveryThatTheFixBringsSharesARowWithItsAbsence) {
-  ASSERT_TRUE(on_.open({bug_catalog::find_museum_script("19179").value()}));
-  on_.play_to_harm();
+  ASSERT_TRUE(on_.files().open({bug_catalog::find_museum_script("19179").value()}));
+  on_.files().play_to_harm();
   const explain::WhyAnswer answer = ask();
   for (const std::string& action : {text("why link {}", answer.links.size()),
                                     text("why without {}", answer.what_if.at(0).step)}) {
@@ -256,8 +256,8 @@ std::vector<std::string> museum_scripts() {
 class ClaimsAboutABug : public TwoRuns, public ::testing::WithParamInterface<std::string> {};
 
 TEST_P(ClaimsAboutABug, AreShownByAMarkedItem) {
-  ASSERT_TRUE(on_.open({text("{}/{}", bug_catalog::museum_folder(), GetParam())}));
-  on_.play_to_harm();
+  ASSERT_TRUE(on_.files().open({text("{}/{}", bug_catalog::museum_folder(), GetParam())}));
+  on_.files().play_to_harm();
   check_every_link_and_what_if();
   if (claims_ == 0) GTEST_SKIP() << "Why? shows no second run here";
 }

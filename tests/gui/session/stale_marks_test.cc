@@ -83,7 +83,8 @@ TEST(StaleMarks, NothingDrawnDescribesAnEarlierEvent) {
     const std::size_t known = found.size();
     for (const auto& [name, picture] :
          shown_screen(on, window.width() < 1400 ? "debugger" : "overview", window))
-      StaleMarkFinder(on, found).check(picture, on.member_for(scene::picture_row(name).topic));
+      StaleMarkFinder(on, found).check(
+          picture, on.view_members().member_for(scene::picture_row(name).topic));
     ++screens;
     stale_screens += found.size() > known ? 1U : 0U;
     return std::vector<scene::Picture>();

@@ -62,7 +62,7 @@ struct ShownView {
 // The Debugger layout beside the Scenario panel, operated as both front ends do.
 class SteadyViews : public ::testing::Test {
  protected:
-  SteadyViews() { on_.set_detail(scene::StepGranularity::Change); }
+  SteadyViews() { on_.narrator().set_detail(scene::StepGranularity::Change); }
 
   void TearDown() override {
     EXPECT_EQ(joined(names_.headlines.missing, "\n"), "");
@@ -77,10 +77,10 @@ class SteadyViews : public ::testing::Test {
   }
 
   void step(int count = 1) {
-    for (int i = 0; i < count; ++i) check_move([&] { on_.step(); });
+    for (int i = 0; i < count; ++i) check_move([&] { on_.stepper().step(); });
   }
   void back(int count) {
-    for (int i = 0; i < count; ++i) check_move([&] { on_.back(); });
+    for (int i = 0; i < count; ++i) check_move([&] { on_.stepper().back(); });
   }
   void step_until(std::string_view words) {
     for (int i = 0; i < 200; ++i) {
@@ -108,7 +108,7 @@ class SteadyViews : public ::testing::Test {
       scene::Scene input = panel_scene(on_, name, size);
       input.metrics.measurer = &scene::svg_measurer();
       input.view = last[name].state;
-      scene::apply_view_action(input.view, on_.holds_views() ? "hold" : "follow");
+      scene::apply_view_action(input.view, on_.view_members().holds_views() ? "hold" : "follow");
       ShownView& view = views_[name];
       view = {input.member, scene::picture_row(name).draw(on_, input), input.view};
       view.state.drawn = view.picture.framing;
@@ -218,7 +218,7 @@ class SteadyViews : public ::testing::Test {
 };
 
 TEST_F(SteadyViews, ThroughAVictimAPartitionACrashInACompactionAndBack) {
-  on_.explore();
+  on_.files().explore();
   command("stall w1");
   step(5);
   command("partition leader");
@@ -248,9 +248,9 @@ TEST_F(SteadyViews, AStepOnAnotherMemberIsOfferedAndNeitherMarkedNorFramed) {
   EXPECT_TRUE(scene::names(picture("revisions"), "n3 compacts its history"));
   EXPECT_EQ(placement_.framed, "revisions");
   step(6);
-  EXPECT_EQ(on_.member_for(scene::MemberTopic::Store), 3U);
+  EXPECT_EQ(on_.view_members().member_for(scene::MemberTopic::Store), 3U);
   command("crash n2");
-  EXPECT_EQ(on_.member_for(scene::MemberTopic::Store), 2U);
+  EXPECT_EQ(on_.view_members().member_for(scene::MemberTopic::Store), 2U);
 }
 
 TEST_F(SteadyViews, TheLogsKeepTheirValuesAtAnOverwrite) {
@@ -320,8 +320,8 @@ TEST_P(SteadyViewsInRandomRuns, AtEveryStepAndBack) {
     SCOPED_TRACE(text("seed {}", seed));
     std::mt19937 random(seed);
     start_random_run(on_, seed);
-    on_.set_detail(seed % 4 == 1 ? scene::StepGranularity::Engineer
-                                 : scene::StepGranularity::Change);
+    on_.narrator().set_detail(seed % 4 == 1 ? scene::StepGranularity::Engineer
+                                            : scene::StepGranularity::Change);
     for (int i = 0; i < 5 && !HasFailure(); ++i) {
       on_.jump(on_.branch().length());
       on_.execute(random_command(random, seed));
@@ -329,7 +329,7 @@ TEST_P(SteadyViewsInRandomRuns, AtEveryStepAndBack) {
       step(8);
       back(3);
     }
-    on_.close_run(on_.current_run().id, Unsaved::Discard);
+    on_.switcher().close_run(on_.switcher().current_run().id, Unsaved::Discard);
   }
 }
 

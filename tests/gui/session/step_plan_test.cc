@@ -13,7 +13,7 @@ class PlannedSteps : public ::testing::Test {
  protected:
   PlannedSteps() {
     on_.type("until leader != none|settle");
-    on_.set_detail(scene::StepGranularity::Change);
+    on_.narrator().set_detail(scene::StepGranularity::Change);
   }
   const narration::Sentence& headline() {
     while (on_.run_deferred()) {
@@ -23,7 +23,8 @@ class PlannedSteps : public ::testing::Test {
   // Returns the number of clicks.
   int step_until(std::string_view words) {
     int clicks = 0;
-    for (; clicks < 200 && headline().text.find(words) == std::string::npos; ++clicks) on_.step();
+    for (; clicks < 200 && headline().text.find(words) == std::string::npos; ++clicks)
+      on_.stepper().step();
     EXPECT_THAT(headline().text, HasSubstr(words));
     return clicks;
   }
@@ -44,7 +45,7 @@ TEST_F(PlannedSteps, WithAVictimAClickIsOneHeartbeatAndTheBacklogIsOneClick) {
   on_.type("watch a --name w1|stall w1");
   step_until("w1 is waiting for c1 to read again");
   const Nanos before = on_.world().now();
-  on_.step();
+  on_.stepper().step();
   EXPECT_GT(on_.world().now(), before);
   EXPECT_LE(on_.world().now() - before, millis(100).value());
   take_offer("Resume reading");
@@ -52,7 +53,7 @@ TEST_F(PlannedSteps, WithAVictimAClickIsOneHeartbeatAndTheBacklogIsOneClick) {
   const int clicks = step_until("to synced");
   EXPECT_LT(clicks, 15);
   const std::size_t synced = on_.position();
-  for (int i = 0; i < clicks; ++i) on_.back();
+  for (int i = 0; i < clicks; ++i) on_.stepper().back();
   EXPECT_LE(on_.position(), resumed);
   on_.jump(resumed);
   EXPECT_EQ(step_until("to synced"), clicks);
@@ -66,7 +67,7 @@ TEST_F(PlannedSteps, ACompactionIsNearAndStepStopsAtItsIndexPassEachBatchAndEach
   std::vector<std::size_t> stops{on_.position()};
   std::vector<std::string> headlines;
   for (int i = 0; i < 60 && !on_.world().member(3).running().compact.jobs.empty(); ++i) {
-    on_.step();
+    on_.stepper().step();
     stops.push_back(on_.position());
     if (headline().text.starts_with("n3 ")) headlines.push_back(headline().text);
   }
@@ -82,7 +83,8 @@ TEST_F(PlannedSteps, ACompactionIsNearAndStepStopsAtItsIndexPassEachBatchAndEach
   std::erase_if(headlines,
                 [](const std::string& one) { return one.find("compact") == std::string::npos; });
   EXPECT_EQ(headlines, expected);
-  for (std::size_t i = stops.size(); i-- > 0; on_.back()) ASSERT_EQ(on_.position(), stops[i]);
+  for (std::size_t i = stops.size(); i-- > 0; on_.stepper().back())
+    ASSERT_EQ(on_.position(), stops[i]);
   on_.jump(sent);
   EXPECT_LE(step_until("n3 compacts its store"), 3);
 }
@@ -118,7 +120,7 @@ TEST_F(PlannedSteps, OverlappingWatchesAreNamedWhenTheyDeliver) {
 TEST_F(PlannedSteps, ALeaseExpiresOnlyIfTheUserRunsToItsTimer) {
   on_.type("lease grant 20");
   step_until("for a lease to expire");
-  for (int i = 0; i < 5; ++i) on_.step();
+  for (int i = 0; i < 5; ++i) on_.stepper().step();
   EXPECT_LT(on_.world().now(), seconds(3));
   take_offer("Run to the next timer");
   EXPECT_THAT(headline().text, HasSubstr("expired"));

@@ -1,4 +1,5 @@
-// Opens labs, scripts, saved runs and data directories, and runs other long work that is not a command.
+#include "gui/session/run_files.h"
+
 #include <algorithm>
 #include <array>
 #include <ranges>
@@ -9,9 +10,9 @@
 #include "course/lab_catalog.h"
 #include "course/lab_completion.h"
 #include "gui/scene/base/canvas.h"
-#include "gui/scene/queries/invariant_status.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "gui/session/saved_view.h"
 #include "gui/session/scenario_panels.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
@@ -77,8 +78,8 @@ constexpr std::array kExampleCluster{
 
 }  // namespace
 
-void Controller::explore() {
-  if (is_busy()) return;
+void RunFiles::explore() {
+  if (host_.is_busy()) return;
   auto run = std::make_unique<course::FileSession>();
   for (const char* line : kExampleCluster) {
     const auto command = script::parse_command_text("", line);
@@ -87,16 +88,35 @@ void Controller::explore() {
   RunDocument example =
       unedited_document(std::move(run), {.name = "Example cluster", .key = "Example cluster"});
   example.shows_scenario = true;
-  begin(std::move(example));
-  say(LineKind::Note,
+  host_.switcher().begin(std::move(example));
+  host_.transcript().say(
+      LineKind::Note,
       "This cluster has a leader, four keys and four range watchers. Try `put "
       "/registry/pods/default/web-3 Pending`, or `cluster 3` for an empty cluster.");
-  notify(Change::Console);
+  host_.notify(FrontEnd::Change::Console);
 }
 
-Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
-                                  const std::string& record_file) {
-  if (is_busy()) return LongWork::refusal();
+void RunFiles::begin_again() {
+  if (!host_.is_busy()) host_.switcher().begin(new_cluster_document());
+}
+
+void RunFiles::open_beside(sim::Timeline timeline, std::string name) {
+  if (host_.is_busy()) return;
+  auto run = std::make_unique<course::FileSession>();
+  run->interpreter().adopt(std::move(timeline));
+  host_.switcher().begin({.origin = {.name = std::move(name)}, .run = std::move(run)});
+}
+
+void RunFiles::open_example(sim::Timeline timeline, const std::string& name) {
+  if (host_.is_busy()) return;
+  auto run = std::make_unique<course::FileSession>();
+  run->interpreter().adopt(std::move(timeline));
+  host_.switcher().begin(unedited_document(std::move(run), {.name = name, .key = name}));
+}
+
+Result<void> RunFiles::open_lab(const std::string& path, Stepping stepping,
+                                const std::string& record_file) {
+  if (host_.is_busy()) return LongWork::refusal();
   auto lab = find_lab(path);
   if (!lab) return fail(lab.error());
   Result<course::LabRecord> given;
@@ -108,14 +128,14 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   for (const course::Part& part : course->parts()) {
     lab->parts.push_back(part.name.empty() ? lab->name : part.name);
   }
-  course->set_look_up(work_.look_up());
-  course->grant_script(capabilities().for_opened_file());
+  course->set_look_up(host_.long_work().look_up());
+  course->grant_script(host_.capabilities().for_opened_file());
   const bool is_script = lab->source.ends_with(".crank");
   if (is_script) stepping = Stepping::Script;
   std::string error;
   // The lab that is open now may write the record that is read here.
-  lab_player_.keep_record();
-  if (stepping == Stepping::Reader && lab_player_.keeps_records() && record_file.empty()) {
+  host_.lab_player().keep_record();
+  if (stepping == Stepping::Reader && host_.lab_player().keeps_records() && record_file.empty()) {
     std::string notice;
     auto record = course::LabRecord::open_default(lab->record_name(), notice);
     if (record) *given = std::move(*record);
@@ -137,55 +157,19 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
       .name = lab->number > 0 ? text("Lab {}: {}", lab->number, lab->name) : lab->title,
       .key = lab->source};
   RunVersion version = version_of(lesson->engine.lab().session().interpreter());
-  begin({.origin = std::move(origin),
-         .saved = std::move(version),
-         .lesson = std::move(lesson),
-         .lab = std::move(*lab)});
-  if (!played.empty()) echo(played);
-  if (!error.empty()) say(LineKind::Error, error);
+  host_.switcher().begin({.origin = std::move(origin),
+                          .saved = std::move(version),
+                          .lesson = std::move(lesson),
+                          .lab = std::move(*lab)});
+  if (!played.empty()) host_.transcript().echo(played);
+  if (!error.empty()) host_.transcript().say(LineKind::Error, error);
   return {};
 }
 
-void Controller::become_busy(std::string description) {
-  work_.begin(std::move(description));
-  notify(Change::WorkBegan);
-}
-
-void Controller::become_idle() {
-  work_.end();
-  index_.resume();
-  lab_player_.check_task_later();
-  notify(Change::WorkEnded);
-}
-
-void Controller::work(std::string description,
-                      const std::function<void(ProgressCallback progress_callback)>& act) {
-  become_busy(std::move(description));
-  act(progress_callback());
-  become_idle();
-}
-
-void Controller::advance_checks(std::size_t max_steps) {
-  if (!has_pending_checks()) return;
-  if (index_.unchecked_steps() == 0) {
-    if (index_.check_later_steps(max_steps)) notify(Change::History);
-    return;
-  }
-  if (!index_.check_steps(max_steps)) return;
-  if (scene::summarize_invariants(checks()).is_violated) explainer_->follow_cursor();
-  notify(Change::History);
-}
-
-std::string Controller::pending_checks_text() const {
-  if (!has_pending_checks()) return {};
-  return text("Checking invariants: {} left",
-              scene::counted(index_.unchecked_steps() + index_.unchecked_later_steps(), "step"));
-}
-
 // Runs the line in a new session, which opens only if the line succeeds.
-Result<script::Outcome> Controller::take_over(const std::string& line, std::uint32_t members) {
+Result<script::Outcome> RunFiles::take_over(const std::string& line, std::uint32_t members) {
   auto run = std::make_unique<course::FileSession>();
-  run->grant(capabilities());
+  run->grant(host_.capabilities());
   script::Cluster new_world;
   new_world.members = members;
   const script::Command cluster{.place = {}, .body = new_world};
@@ -193,28 +177,28 @@ Result<script::Outcome> Controller::take_over(const std::string& line, std::uint
   const auto command = script::parse_command_text("", line);
   if (!command) return fail(command.error());
   script::Outcome outcome;
-  work("Opening.", [&](const ProgressCallback& progress_callback) {
+  host_.work("Opening.", [&](const ProgressCallback& progress_callback) {
     run->set_progress_callback(progress_callback);
-    run->interpreter().set_look_up(work_.look_up());
+    run->interpreter().set_look_up(host_.long_work().look_up());
     outcome = run->execute(*command, line);
     if (!outcome.error) look_through(*run, progress_callback);
   });
   if (outcome.error) return fail(*outcome.error);
-  begin(unedited_document(std::move(run), origin_of(*command)));
-  say(LineKind::Command, line);
-  show(outcome);
-  notify(Change::Console);
-  restore_view(session().take_loaded_view());
+  host_.switcher().begin(unedited_document(std::move(run), origin_of(*command)));
+  host_.transcript().say(LineKind::Command, line);
+  host_.transcript().show(outcome);
+  host_.notify(FrontEnd::Change::Console);
+  restore_view(host_, host_.session().take_loaded_view());
   return outcome;
 }
 
-Result<void> Controller::open(const std::vector<std::string>& paths, Stepping stepping) {
-  if (is_busy()) return LongWork::refusal();
+Result<void> RunFiles::open(const std::vector<std::string>& paths, Stepping stepping) {
+  if (host_.is_busy()) return LongWork::refusal();
   if (paths.empty()) return fail(Errc::InvalidArgument, "no file or folder was given to open");
   return paths.size() == 1 ? open_one(paths.front(), stepping) : open_members(paths);
 }
 
-Result<void> Controller::open_members(const std::vector<std::string>& paths) {
+Result<void> RunFiles::open_members(const std::vector<std::string>& paths) {
   std::string line = "open";
   for (const std::string& path : paths) line += " " + script::word_text(path);
   const auto opened = take_over(line, 1);
@@ -223,30 +207,30 @@ Result<void> Controller::open_members(const std::vector<std::string>& paths) {
   const auto first =
       std::ranges::find(opened->pieces, script::Piece::Kind::Output, &script::Piece::kind);
   if (first != opened->pieces.end())
-    document().findings = first->text.substr(0, first->text.find('\n'));
+    host_.document().findings = first->text.substr(0, first->text.find('\n'));
   return {};
 }
 
-Result<void> Controller::open_run(const std::string& file) {
+Result<void> RunFiles::open_run(const std::string& file) {
   const auto opened = take_over("load " + script::word_text(file), 3);
   if (!opened) return fail(opened.error());
   // The fuzzer ends a run with a comment that says what it found.
-  const auto& lines = branch().commands;
+  const auto& lines = host_.branch().commands;
   if (!lines.empty() && lines.back().line.starts_with("# ")) {
-    document().findings = lines.back().line.substr(2);
+    host_.document().findings = lines.back().line.substr(2);
   }
-  if (document().findings.empty()) scenario_panels().open_for_saved_run();
+  if (host_.document().findings.empty()) host_.scenario_panels().open_for_saved_run();
   return {};
 }
 
 // A script that has only the lines of a scenario opens as one. Any other needs the guide, which reports its errors.
-Result<void> Controller::open_script(const std::string& file, Stepping stepping) {
+Result<void> RunFiles::open_script(const std::string& file, Stepping stepping) {
   const auto script = course::script_in(file);
   if (!script || is_narrated(*script) || !scenario::lines_of_script(*script))
     return open_lab(file, stepping);
   auto run = std::make_unique<course::FileSession>();
   Result<void> opened;
-  work("Opening.", [&](const ProgressCallback& progress_callback) {
+  host_.work("Opening.", [&](const ProgressCallback& progress_callback) {
     run->set_progress_callback(progress_callback);
     opened = run->open_scenario(*script);
     if (opened) look_through(*run, progress_callback);
@@ -255,30 +239,30 @@ Result<void> Controller::open_script(const std::string& file, Stepping stepping)
   RunDocument next =
       unedited_document(std::move(run), {.name = origin_of_file(file).name, .key = file});
   next.shows_scenario = true;
-  begin(std::move(next));
+  host_.switcher().begin(std::move(next));
   return {};
 }
 
-void Controller::play_to_harm() {
-  while (lab_player_.continue_lab()) {
+void RunFiles::play_to_harm() {
+  while (host_.lab_player().continue_lab()) {
   }
-  if (is_busy()) return;
-  if (const auto harm = explainer_->find_harm()) {
-    scrub(*harm);
-    notify(Change::Cursor);
+  if (host_.is_busy()) return;
+  if (const auto harm = host_.explainer().find_harm()) {
+    host_.scrub(*harm);
+    host_.notify(FrontEnd::Change::Cursor);
   }
 }
 
-Result<void> Controller::recover(const std::string& file) {
-  if (is_busy()) return LongWork::refusal();
+Result<void> RunFiles::recover(const std::string& file) {
+  if (host_.is_busy()) return LongWork::refusal();
   if (auto opened = open_run(file); !opened) return opened;
-  document().origin = {.name = "Recovered run"};
-  document().saved.reset();
-  announce_runs();
+  host_.document().origin = {.name = "Recovered run"};
+  host_.document().saved.reset();
+  host_.switcher().announce_runs();
   return {};
 }
 
-Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
+Result<void> RunFiles::open_one(const std::string& path, Stepping stepping) {
   const bool is_run = script::names_saved_run(path);
   if (is_run) return open_run(path);
   const bool is_file = platform::file_exists(path);
@@ -298,9 +282,9 @@ Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
                                   "snapshots, histories and etcd data directories"));
 }
 
-Result<void> Controller::return_to(const LabBookmark& left, const std::string& record_file) {
+Result<void> RunFiles::return_to(const LabBookmark& left, const std::string& record_file) {
   auto opened = open_lab(left.title, Stepping::Reader, record_file);
-  if (opened) lab_player_.resume(left);
+  if (opened) host_.lab_player().resume(left);
   return opened;
 }
 

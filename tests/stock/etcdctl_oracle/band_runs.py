@@ -174,8 +174,10 @@ def runs_of(orrery: str, seed: int) -> tuple[list[Run], int]:
     messages = messages_of(orrery, scenario) if scenario.is_ordered else {}
     runs, bands = [], 0
     for row in found["rows"]:
-        # Members whose rows agree share one.
-        member = writer.dice.choice(re.findall(r"\b[nc]\d", row["title"]))
+        # Members whose rows agree share one, and so do clients. c1 is only for the set-up.
+        if not (targets := re.findall(r"\b(?:n\d|c[4-9])", row["title"])):
+            continue
+        member = writer.dice.choice(targets)
         for index, band in enumerate(row["bands"]):
             bands += 1
             end = band["ends"]["step"] if band["ends"] else float("inf")

@@ -45,6 +45,15 @@ class WatchFixture {
     return {kStream, store.watch(kStream, request, kNow).value_or(-1)};
   }
 
+  // All events of key a are puts.
+  WatcherKey add_without_puts(std::int64_t from) {
+    rpc::WatchCreateRequest request;
+    request.key = Blob("a");
+    request.start_revision = from;
+    request.filters = {rpc::WatchFilter::NoPut};
+    return {kStream, store.watch(kStream, request, kNow).value_or(-1)};
+  }
+
   watch::SyncRound round() {
     watch::SyncRound out = store.choose_unsynced(kNow, -1);
     if (!out.done()) store.give_events(out, events_from(out.min_revision));
@@ -142,16 +151,48 @@ std::string missed_events() {
       delivered);
 }
 
-std::string in_sync_on(std::string_view key, std::string_view missed) {
+std::string filtered_result_and_revision() {
   WatchFixture fixture;
-  const WatcherKey watcher_key = fixture.add(3, key);
-  fixture.catch_up();
+  fixture.add_without_puts(3);
+  fixture.add(3);
+  watch::SyncRound round = fixture.round();
+  std::string failure = result_mismatch(fixture.store, round, watch::SendKind::AllFiltered,
+                                        "A watcher's filter leaves none of its events");
+  if (!failure.empty() || round.done()) return failure;
+  fixture.store.send_one(round);
+  const auto batch = fixture.store.receive(kStream);
+  if (!batch || batch->revision == kNow) return "";
+  return text("Expected the events to be delivered with the round's revision, 6, but it was {}.",
+              batch->revision);
+}
+
+std::string sync_mismatch(const WatchFixture& fixture, WatcherKey watcher_key,
+                          std::string_view missed) {
   const Watcher& watcher = *fixture.store.find(watcher_key);
   if (watcher.place == Place::Synced && watcher.min_revision == kNow + 1) return "";
   return text(
       "A watcher that has missed {} is served at revision 6. Expected it to be synced, with "
       "min_revision 7, but it is {}, with min_revision {}.",
       missed, to_text(watcher.place), watcher.min_revision);
+}
+
+std::string in_sync_on(std::string_view key, std::string_view missed) {
+  WatchFixture fixture;
+  const WatcherKey watcher_key = fixture.add(3, key);
+  fixture.catch_up();
+  return sync_mismatch(fixture, watcher_key, missed);
+}
+
+std::string in_sync_without_the_last_revision() {
+  WatchFixture fixture;
+  const WatcherKey filtered = fixture.add_without_puts(3);
+  const WatcherKey plain = fixture.add(3);
+  watch::SyncRound round = fixture.store.choose_unsynced(kNow, -1);
+  fixture.store.give_events(round, {events_from(3).front()});
+  for (int sends = 0; sends < 2 && !round.done(); ++sends) fixture.store.send_one(round);
+  const std::string failure = sync_mismatch(fixture, plain, "only an event at revision 3");
+  return failure.empty() ? sync_mismatch(fixture, filtered, "only an event that it filters out")
+                         : failure;
 }
 
 std::string in_sync() {
@@ -223,6 +264,16 @@ std::string served_watcher() {
   if (!fixture.store.unsynced().empty()) return "";  // that costs another point
   return result_mismatch(fixture.store, late, watch::SendKind::Gone,
                          "A watcher of the round is no longer unsynced");
+}
+
+std::string watcher_that_got_a_notice() {
+  WatchFixture fixture;
+  fixture.add(3);
+  watch::SyncRound late = fixture.round();
+  watch::SyncRound early = fixture.store.choose_unsynced(kNow, 5);
+  fixture.store.send_one(early);
+  return result_mismatch(fixture.store, late, watch::SendKind::Gone,
+                         "A watcher of the round has been told that its history is compacted");
 }
 
 std::string gone_watcher() {
@@ -332,11 +383,13 @@ std::span<const GradedPoint> catch_up_points() {
                   .says = "Deliver the watcher's events, if there are any, and return the result "
                           "(requirements 2 and 6)",
                   .cases = missed_events,
-                  .story = kPast},
+                  .story = kPast,
+                  .added = {7, filtered_result_and_revision}},
       GradedPoint{.rule = "Who has heard of everything waits for the next revision",
                   .says = "The watcher is then synced up to round.current_revision (requirement 3)",
                   .cases = in_sync,
-                  .story = kNewStore},
+                  .story = kNewStore,
+                  .added = {7, in_sync_without_the_last_revision}},
       GradedPoint{.rule = "Of a batch that was cut the rest follows",
                   .says = "After a partial batch, the watcher stays unsynced for the next round "
                           "(requirement 3)",
@@ -358,7 +411,8 @@ std::span<const GradedPoint> catch_up_points() {
           .says =
               "A watcher that no longer exists or is no longer unsynced is skipped (requirement 1)",
           .cases = gone_watcher,
-          .story = kPast},
+          .story = kPast,
+          .added = {7, watcher_that_got_a_notice}},
       GradedPoint{.rule = "A client that watches from the past hears of each change once",
                   .says = "A client that watches from a past revision receives each event once",
                   .story = kPast},

@@ -86,6 +86,11 @@ std::string earlier_term() {
   return first_mismatch({{{1, 2, 4}, 4, {3, 2, 2, 1, 1}, 1, 1}, {{1, 2, 4}, 4, {2, 3, 0}, 1, 1}});
 }
 
+// In the second case, the leader has no entry of its own term yet.
+std::string previous_term() {
+  return first_mismatch({{{1, 2, 3}, 3, {3, 2, 1}, 1, 1}, {{1, 2}, 3, {2, 2, 1}, 1, 1}});
+}
+
 // Figure 8 (e).
 std::string with_own_entry() {
   return first_mismatch(
@@ -204,7 +209,8 @@ std::span<const GradedPoint> commit_points() {
                   .says = "An entry of an earlier term is not committed by counting replicas, "
                           "because a later leader could overwrite it (requirement 3)",
                   .cases = earlier_term,
-                  .story = figure_8()},
+                  .story = figure_8(),
+                  .added = {4, previous_term}},
       GradedPoint{.rule = "It is committed with the first of the leader's own term",
                   .says = "An entry of an earlier term is committed with the first entry of the "
                           "current term (requirement 1)",

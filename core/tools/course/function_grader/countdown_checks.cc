@@ -82,12 +82,13 @@ std::string extension() {
                    starts_at({kPromoted.lease, kPromoted.now}, seconds(50))});
 }
 
+template <std::int64_t kExtend>
 std::string checkpointed_ttl() {
   for (const std::int64_t remaining : {100, 1}) {
-    const CountdownCase one{{.ttl = 400, .remaining = remaining}, seconds(310), seconds(1)};
+    const CountdownCase one{{.ttl = 400, .remaining = remaining}, seconds(310), seconds(kExtend)};
     const CountdownCase shorter{{.ttl = remaining}, one.now, one.extend};
     if (one.result().expiry == shorter.result().expiry) continue;
-    const Nanos right = seconds(311 + remaining);
+    const Nanos right = seconds(310 + kExtend + remaining);
     return first_of({starts_at(one, right), starts_at(shorter, right)});
   }
   return "";
@@ -221,8 +222,9 @@ std::span<const GradedPoint> countdown_points() {
       GradedPoint{.rule = "A checkpoint replaces the TTL",
                   .says = "If the lease has a checkpoint, the remaining time replaces the TTL "
                           "(requirement 2)",
-                  .cases = checkpointed_ttl,
-                  .story = kCheckpoint},
+                  .cases = checkpointed_ttl<1>,
+                  .story = kCheckpoint,
+                  .added = {7, checkpointed_ttl<0>}},
       GradedPoint{.rule = "The first check is at the expiry",
                   .says = "A countdown that starts is first checked at its expiry, and revokes "
                           "nothing (requirement 3)",

@@ -2,6 +2,7 @@
 // and Figure 7).
 #include <array>
 
+#include "base/assert.h"
 #include "base/text.h"
 #include "course/function_grader/raft_fixture.h"
 #include "course/function_grader/task.h"
@@ -78,11 +79,8 @@ std::string first_log_mismatch(std::initializer_list<LogCase> cases) {
   return "";
 }
 
-std::string refusals() {
-  for (const auto& [own, append] :
-       std::initializer_list<std::pair<Terms, Append>>{{very_short_log, {leader_log, 9, 10}},
-                                                       {diverged_log, {leader_log, 6, 7}},
-                                                       {far_diverged_log, {leader_log, 9, 10}}}) {
+std::string first_acceptance(std::initializer_list<std::pair<Terms, Append>> cases) {
+  for (const auto& [own, append] : cases) {
     const Appended result = do_append(own, 0, append);
     if (result.answer) {
       return text(
@@ -96,6 +94,35 @@ std::string refusals() {
           "{}.",
           describe_count(append), text_of(own), text_of(result.log));
     }
+  }
+  return "";
+}
+
+std::string refusals() {
+  return first_acceptance({{very_short_log, {leader_log, 9, 10}},
+                           {diverged_log, {leader_log, 6, 7}},
+                           {far_diverged_log, {leader_log, 9, 10}}});
+}
+
+// In this case and the next, (c) leads, and the entry of (d) that conflicts has the higher term.
+std::string refusal_of_a_lower_term() {
+  return first_acceptance({{later_term_log, {extra_entry_log, 11, 11}}});
+}
+
+std::string conflict_with_a_lower_term() {
+  return first_log_mismatch({LogCase{later_term_log, {extra_entry_log, 10, 11}, extra_entry_log}});
+}
+
+// A log refuses to truncate committed entries, even to put the same ones back.
+std::string agreement_before_a_new_entry() {
+  const Append append{leader_log, 7, 10};
+  try {
+    (void)do_append(short_log, short_log.size(), append);
+  } catch (const ContractViolation&) {
+    return text(
+        "{}. The follower's log is {}, all committed. Expected it to keep entries 8 and 9, "
+        "but it tried to replace them.",
+        describe_count(append), text_of(short_log));
   }
   return "";
 }
@@ -227,7 +254,8 @@ std::span<const GradedPoint> repair_points() {
       GradedPoint{.rule = "Entries that do not fit behind the log are refused",
                   .says = "Entries that fail the consistency check are rejected (requirement 1)",
                   .cases = refusals,
-                  .story = three_leaders_scenario},
+                  .story = three_leaders_scenario,
+                  .added = {3, refusal_of_a_lower_term}},
       GradedPoint{.rule = "What is missing is appended",
                   .says = "Missing entries are appended (requirement 3)",
                   .cases = missing_entries,
@@ -235,11 +263,13 @@ std::span<const GradedPoint> repair_points() {
       GradedPoint{.rule = "What contradicts the leader goes, with all behind it",
                   .says = "A conflicting entry and all that follow it are deleted (requirement 3)",
                   .cases = conflicts,
-                  .story = two_logs_scenario},
+                  .story = two_logs_scenario,
+                  .added = {3, conflict_with_a_lower_term}},
       GradedPoint{.rule = "What agrees with the leader stays",
                   .says = "Entries that match the leader's are kept (requirement 2)",
                   .cases = agreement,
-                  .story = duplicate_append_scenario},
+                  .story = duplicate_append_scenario,
+                  .added = {3, agreement_before_a_new_entry}},
       GradedPoint{.rule = "Nothing is committed that may still differ",
                   .says = "The follower commits only entries that are known to match the leader's "
                           "(requirement 4)",

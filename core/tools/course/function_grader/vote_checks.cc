@@ -165,6 +165,42 @@ std::string pre_vote() {
       voter.vote.value());
 }
 
+// Whether n1 grants the repeated request is another point.
+std::string timer_after_repeated_vote() {
+  State voter = member_with({1, 1}, 4, 2);
+  voter.election_elapsed = 3;
+  if (!ask(voter, request(2, voter, {1, 1}), true).empty() || voter.election_elapsed == 0)
+    return "";
+  return "n1 granted n2's repeated request. Expected it to reset raft.election_elapsed to 0, but "
+         "it did not.";
+}
+
+// The answer must be that to a real vote of a member that is free. n1 knows a leader if it has voted.
+std::string pre_vote_after(std::uint64_t vote, const Terms& log) {
+  const bool is_right = compare_logs({1, 1}, log, true).empty();
+  State voter = member_with({1, 1}, 4, vote);
+  voter.role = raft::Follower{.leader = NodeId(vote)};
+  voter.election_elapsed = 3;
+  std::string failure = ask(voter, request(3, voter, log, MessageType::PreVote), is_right);
+  const bool is_same =
+      voter.term == Term(4) && voter.vote == NodeId(vote) && voter.election_elapsed == 3;
+  if (failure.empty() && is_same) return "";
+  if (failure.empty()) failure = "expected n1's term, vote and timer to stay, but one changed";
+  return text(
+      "n1's log is 1 1, and n3's is {}. In term 4, n1 {}. When n3 requested a pre-vote, {}.",
+      text_of(log), vote == 0 ? "has not voted" : text("follows n{}", vote), failure);
+}
+
+std::string pre_vote_in_any_state() {
+  for (const std::uint64_t vote : {0U, 2U, 3U}) {
+    for (const Terms& log : {Terms{1, 1, 1}, Terms{1}}) {
+      std::string failure = pre_vote_after(vote, log);
+      if (!failure.empty()) return failure;
+    }
+  }
+  return "";
+}
+
 // Returns the votes that a member has granted and will send once they are durable.
 std::vector<Message> pending_votes(const server::Member& member) {
   std::vector<Message> out;
@@ -287,7 +323,8 @@ std::span<const GradedPoint> vote_points() {
                   .says = "A member that has not voted grants its vote to an up-to-date candidate, "
                           "and replies exactly once (requirements 1, 2 and 4)",
                   .cases = free_vote,
-                  .story = kElection},
+                  .story = kElection,
+                  .added = {7, timer_after_repeated_vote}},
       GradedPoint{.rule = "One vote in a term",
                   .says = "A member votes for at most one candidate per term (requirement 1)",
                   .cases = one_vote,
@@ -311,7 +348,8 @@ std::span<const GradedPoint> vote_points() {
           .rule = "Who says that it would vote has not voted",
           .says = "A PreVote is decided by the logs alone, and changes no state (requirement 3)",
           .cases = pre_vote,
-          .story = kPreVoteScript},
+          .story = kPreVoteScript,
+          .added = {7, pre_vote_in_any_state}},
       GradedPoint{.rule = "A new leader has every write that a client was told of",
                   .says = "A new leader has every acknowledged write",
                   .story = long_old_log_scenario},

@@ -35,6 +35,7 @@ row alone nightly - "each changed source file compiles alone, without merged uni
 row window nightly - "without the add-ons and gRPC, the window builds, plays lab 1 and passes its tests" test_window_alone
 row projects full - "each stage of labs/projects fails while it is empty, passes with its solution, and notices planted mistakes" \
   "$root/tests/projects/solve.py"
+row stage_mutants full - "a mutant of a project's solution fails the stage that states the rule it breaks" "$root/tests/projects/mutants.py"
 row tutorial full - "docs/contributing/change-orrery.md works word for word in a fresh clone" "$root/tests/projects/follow_tutorial.py"
 row slurm full - "the Slurm recipe for fuzzing runs on a private one-node cluster" "$root/tests/tools/cli/fuzz_recipes.py" "$orrery" slurm
 row truth nightly - "answers of Why? about random runs have no sentence that the recorded states contradict" \

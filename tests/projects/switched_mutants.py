@@ -20,7 +20,7 @@ template <class T> T or_default(int number, T value) { return mutant(number) ? T
 """
 
 # The simulator's own switches and assertions, which a student does not write.
-NOT_ASKED = re.compile(r"^.*\b(?:has_bug|release_does)\(.*(?:\{\n.*)?|\bcheck\([^;]*;", re.MULTILINE)
+NOT_ASKED = re.compile(r"^.*\b(?:has_bug\(|release_does\(|refuses_backward_range\()(?:.*[{)]\n)?.*|\bcheck\([^;]*;", re.MULTILINE)
 OPERAND_END = re.compile(r"\s(?:&&|\|\||\?|:|=)\s|\breturn ")
 NEIGHBORS = {"<": "<=", "<=": "<", ">": ">=", ">=": ">"}
 OTHER_VALUES = {

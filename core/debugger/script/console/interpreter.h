@@ -13,7 +13,7 @@
 #include <string>
 #include <utility>
 
-#include "script/console/lab_state.h"
+#include "script/console/lab_mode.h"
 #include "script/console/run_stepper.h"
 #include "script/console/syntax/command.h"
 #include "script/console/syntax/completion.h"
@@ -26,7 +26,7 @@ namespace orrery::script {
 
 class LineSession;  // debugger/line_session.h
 
-class Interpreter : public RunStepper, public LabState {
+class Interpreter : public RunStepper, public LabMode {
  public:
   // Defined out of line, so that the members' constructors are compiled only once.
   Interpreter();

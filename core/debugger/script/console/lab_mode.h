@@ -1,4 +1,4 @@
-// LabState is what the console knows about the lab that it plays: whether there is one, its question and its task.
+// LabMode is what the console knows about the lab that it plays: whether there is one, its question and its task.
 #pragma once
 
 #include "script/console/lab_questions.h"
@@ -6,7 +6,7 @@
 
 namespace orrery::script {
 
-class LabState {
+class LabMode {
  public:
   // While a student is in a lab, `continue` without arguments goes to its next part.
   void enter_lab() { in_lab_ = true; }

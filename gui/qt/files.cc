@@ -316,13 +316,13 @@ void MainWindow::save_web_page() {
     const QString kind =
         web_app.empty() ? phrase(" It shows the run as text, because the web app is not built.")
                         : QString();
-    const QString data = page->has_pseudonyms
-                             ? phrase(
+    const QString hidden =
+        page->has_pseudonyms ? phrase(
                                    "It has pseudonyms for the real keys, values and names. `orrery "
                                    "share --real-data` keeps them.")
                              : QString();
     notices_->show_notice({.message = phrase("%1 opens in any browser.%2 %3")
-                                          .arg(QFileInfo(file).fileName(), kind, data)
+                                          .arg(QFileInfo(file).fileName(), kind, hidden)
                                           .trimmed()});
   };
   ask_where_to_save(this, {phrase("Share as a web page"), u"run.html"_s, phrase("Pages (*.html)")},

@@ -32,11 +32,12 @@ export class Computer {
 
 export class Tab {
   events = [];
+  listeners = {};
 
   // `link`: a seat in a class, or empty. `ask`: see ../page/core.mjs.
   static async open(computer, link, ask) {
     const tab = Object.assign(new Tab(), { computer, link });
-    tab.scripts = load(computer.storageFor(tab), (_, listener) => { tab.listener = listener; });
+    tab.scripts = load(computer.storageFor(tab), (event, listener) => { tab.listeners[event] = listener; });
     const { WorkStore, LabRecords, WorkUpload } = tab.scripts;
     const kept = link ? await (await fetch(`${link}kept`)).json() : { owner: 'local', id: '' };
     computer.tabs.add(tab);
@@ -48,7 +49,7 @@ export class Tab {
   }
 
   deliver() {
-    for (const event of this.events.splice(0)) this.listener(event);
+    for (const event of this.events.splice(0)) this.listeners.storage(event);
   }
 
   // `fault`: 'request' or 'answer' is lost. Resolves to the server's answer, or to null.

@@ -166,6 +166,42 @@ test('looking at a run in one tab loses no line that another has added', async (
   assert.doesNotMatch(await page.text('#name'), /open/);
 });
 
+test('a fault that is only previewed is gone after a reload, and a kept one stays', async () => {
+  const lines = () => page.ask('[...document.querySelectorAll("#panel-scenario .things button")].map((one) => one.title).filter((one) => /^\\d+\\. /.test(one)).length');
+  const mayLeave = 'dispatchEvent(new Event("beforeunload", { cancelable: true }))';
+  const preview = async () => {
+    await page.click('#outcomes');
+    await page.click('#panel-outcomes .things button', 'no effect');
+    await page.find('#panel-scenario .things button', 'Keep');
+  };
+  const reload = async () => {
+    await page.until(mayLeave);
+    await page.reload();
+    await page.find('#panel-scenario .things button', 'put a 1');
+  };
+  await page.go(`${server.address}index.html`);
+  await page.explore();
+  for (const line of ['cluster 3', 'settle', 'put a 1']) await page.type(line);
+  await page.until(mayLeave);
+  const before = await lines();
+  await preview();
+  await reload();
+  assert.equal(await lines(), before);
+  await preview();
+  await page.click('#panel-scenario .things button', 'Keep');
+  await reload();
+  assert.equal(await lines(), before + 1);
+});
+
+test('a file keeps a name that is not in Latin letters', async () => {
+  await page.go(`${server.address}index.html`);
+  await page.explore();
+  await page.type('put a 1');
+  await page.until(`${storedOf('draft')}.length === 1`);
+  await drop('мой прогон.orrery', (await page.ask(storedOf('draft')))[0].value.text);
+  await shows('#name', 'мой прогон');
+});
+
 test('full storage is reported at once, with the work as a file', async () => {
   await openOwnLab();
   await page.ask(`(() => { for (let size = 1 << 22, n = 0; size >= 1; ) try { localStorage.setItem(n++, 'x'.repeat(size)); } catch { size >>= 1; } })()`);

@@ -31,6 +31,8 @@ class WorkStore extends EventTarget {
   /** @param {KeptJournal} journal Has what a killed browser had not written yet. */
   async open(journal) {
     addEventListener('storage', (event) => this.hear(event));
+    // A page that comes back from the browser's cache has missed those events.
+    addEventListener('pageshow', ({ persisted }) => persisted && this.refresh());
     const changes = await journal.read();
     this.journal = journal;
     for (const { name, value } of changes.filter((one) => one.name.startsWith(this.prefix))) this.write(name, /** @type {Version} */ (value));

@@ -342,7 +342,8 @@ class TerminalLesson {
     if (task.advice_label.empty()) return;
     const std::string command =
         task.advice_command.empty() ? text("jump {}", task.done_at.position) : task.advice_command;
-    say({text("{} Type `{}`.", task.closing, command)});
+    say({task.closing});
+    out(text("  {}: `{}`\n", task.advice_label, command));
   }
 
   void print_checklist() const {

@@ -505,12 +505,15 @@ int run(int argc, char** argv) {
   app.add_subcommand(
       "etcd", "Run one member as a replacement for the etcd binary, with etcd's flags and logs");
   group_subcommands(app);
+  // An unknown word after `lab` is taken for the name of a lab, so the parser does not report it.
+  const bool is_hand_out = args.size() > 1 && args[0] == "lab" && args[1] == "hand-out";
   try {
     std::ranges::reverse(args);
     app.parse(args);
   } catch (const CLI::ParseError& error) {
     if (app.exit(error) == 0) return kHolds;
-    err(renamed_argument_hints(app.remaining(true)));
+    err(renamed_argument_hints(is_hand_out ? std::vector<std::string>{"hand-out"}
+                                           : app.remaining(true)));
     return kUsageError;
   }
   return all.run();

@@ -216,11 +216,13 @@ void BlockParser::take(SourceLine line) {
 
 Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block) {
   Result<Command> command = parse_as_written(line, block);
-  constexpr std::string_view kHint = "; a word was renamed, so write: ";
+  constexpr std::string_view kHint = "a word in this line has a new name; write: ";
   // The error of a command inside another has the hint already.
   if (command || command.error().detail.find(kHint) != std::string::npos) return command;
-  if (const std::string current = in_current_spelling(line.text); current != line.text)
-    command.error().detail.append(kHint).append(trimmed(current));
+  if (const std::string current = in_current_spelling(line.text); current != line.text) {
+    return fail_at(place_of(command.error()).value_or(line.place(0)),
+                   text("{}{}", kHint, trimmed(current)));
+  }
   return command;
 }
 

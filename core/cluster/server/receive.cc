@@ -75,7 +75,8 @@ std::uint64_t open_watch_stream(Context& context, const Address& client, const W
   open_progress_ticker(context, lane);
   memory.streams.put(no, std::move(lane));
   memory.watches.open_stream(watch::StreamId(no));
-  memory.connections.edit(client.no)->open(call.stream);
+  if (call.small_buffers) memory.watches.shrink_channel(watch::StreamId(no));
+  memory.connections.edit(client.no)->open(call.stream, call.small_buffers);
   return no;
 }
 

@@ -64,7 +64,8 @@ class BufferedChannel {
   Sequence<T> queue_{};
 };
 
-inline constexpr std::uint64_t kEventSlots = 128;  // etcd up to 3.4.9 has 1024
+inline constexpr std::uint64_t kEventSlots = 128;     // etcd up to 3.4.9 has 1024
+inline constexpr std::uint64_t kSmallEventSlots = 4;  // for `watch --small-buffers`
 using EventChannel = BufferedChannel<WatchBatch, kEventSlots>;
 
 }  // namespace orrery::watch

@@ -218,6 +218,9 @@ class WatchStore {
   const WatchLimits& limits() const { return limits_; }
   const MatchCost& match_cost() const { return match_cost_; }
 
+  // Not in etcd: gives a stream that has just been opened a channel that a few writes can fill.
+  void shrink_channel(StreamId stream) { channel_of(stream) = EventChannel(kSmallEventSlots); }
+
   void switch_bugs(const switches::BugSet& bugs) { bugs_.set = bugs; }
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return bugs_.set.has_bug(bug, where);

@@ -144,7 +144,8 @@ struct Watch {
   std::uint32_t window = 65'535;  // the flow-control window of the connection that it opens
   std::uint32_t frame = 0;        // that connection's maximum frame size
   PrintStyle style;
-  bool needs_leader = false;  // see BeginWatch::needs_leader
+  bool needs_leader = false;   // see BeginWatch::needs_leader
+  bool small_buffers = false;  // see WatchCall::small_buffers
   // Only the application has stopped. etcd's Go client then keeps reading the stream into a buffer that has no bound
   // (watcherStream.buf), so the member sees no backpressure.
   bool app_paused = false;
@@ -173,6 +174,7 @@ struct Watch {
     if (app_paused) f("app_paused", app_paused), f("buffered", buffered);
     if (!endpoints.empty()) f("endpoints", endpoints);
     if (awaits_ping) f("awaits_ping", awaits_ping);
+    if (small_buffers) f("small_buffers", small_buffers);
     if (!hashes_all) return;
     f("process", process), f("progress", progress), f("setback", setback);
     f("needs_leader", needs_leader);

@@ -49,6 +49,7 @@ struct BeginWatch {
   PrintStyle style = {};
   bool needs_leader = false;  // like `style`, it follows from `line` and so is not in digests
   std::vector<std::uint32_t> endpoints = {};  // as in BeginCall; it follows from `line`
+  bool small_buffers = false;  // see WatchCall::small_buffers; it follows from `line`
 
   ORRERY_FIELDS(line, via, name, request, login, window, frame, shares);
   friend bool operator==(const BeginWatch&, const BeginWatch&) = default;

@@ -205,8 +205,8 @@ void watch_fields(const FormContext& context, Form& form) {
       {.name = "slow",
        .label = "Slow reader",
        .kind = FieldKind::Toggle,
-       .hint =
-           "The client does not read, so the watcher becomes a victim once its channel is full"});
+       .hint = "The client does not read, and gets buffers that ten puts fill: a channel of 4 "
+               "responses and a window of 64 bytes. etcd's sizes are 128 responses and 64 KiB"});
   add_request_fields(context, form, true);
 }
 
@@ -233,7 +233,7 @@ FormLines watch_lines(FormReader& read) {
   const std::string revision = read.number("revision", 1);
   const std::string watch =
       request_text(read, text("watch {}{}{}", range, optional_flag("rev", revision),
-                              read.is_on("slow") ? " --slow" : ""));
+                              read.is_on("slow") ? " --slow --small-buffers" : ""));
   const bool waits = !read.is_on("slow") && !read.is_on("background");
   if (!waits || !is_compacted_at(read.world(), read.one("member"), revision)) return {watch};
   // etcd creates such a watch, and cancels it only when the watcher tries to catch up.

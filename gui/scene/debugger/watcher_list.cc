@@ -241,7 +241,7 @@ SendQueueFill send_queue_of(const server::VolatileState& memory, watch::StreamId
   const server::OutStream* out =
       connection == nullptr ? nullptr : connection->streams().find(lane->client_stream);
   if (out == nullptr) return {};
-  return {out->queue.size(), out->queued, connection->write_quota()};
+  return {out->queue.size(), out->queued, connection->write_quota(*out)};
 }
 
 }  // namespace orrery::scene

@@ -147,11 +147,15 @@ Diagram stream_bands(const BandSource& source) {
   const server::OutStream* stream =
       connection == nullptr ? nullptr : connection->streams().find(watch->stream);
   if (stream == nullptr) return out;
-  const auto in_kib = [&](std::uint64_t bytes) { return (bytes + kKibibyte - 1) / kKibibyte; };
-  out.push_back(meter_band("Send queue", "in gRPC", in_kib(stream->queued),
-                           in_kib(connection->write_quota()), "KiB"));
-  out.push_back(meter_band("HTTP/2 window", "sent, but not read", in_kib(watch->held_bytes),
-                           in_kib(connection->settings().window), "KiB"));
+  const bool is_in_bytes = stream->is_small;
+  const auto amount = [&](std::uint64_t bytes) {
+    return is_in_bytes ? bytes : (bytes + kKibibyte - 1) / kKibibyte;
+  };
+  const char* unit = is_in_bytes ? "bytes" : "KiB";
+  out.push_back(meter_band("Send queue", "in gRPC", amount(stream->queued),
+                           amount(connection->write_quota(*stream)), unit));
+  out.push_back(meter_band("HTTP/2 window", "sent, but not read", amount(watch->held_bytes),
+                           amount(connection->initial_window(*stream)), unit));
   out.push_back({.label = "Client library",
                  .detail = "has no limit",
                  .cells = {{.text = count_text(watch->buffered_events, "event")}}});

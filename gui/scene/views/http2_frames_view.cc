@@ -64,7 +64,7 @@ void add_streams(const Scene& scene, std::uint32_t client, const Http2Connection
     const char* state = stream_window_state(watch, is_closed);
     const OutStream* old = earlier == nullptr ? nullptr : earlier->streams().find(number);
     const double share =
-        static_cast<double>(stream.window) / std::max<double>(1, connection.settings().window);
+        static_cast<double>(stream.window) / std::max<double>(1, connection.initial_window(stream));
     list.row({{name, Color::Text, Face::DenseStrong},
               window_gauge(list.canvas(), share),
               {text("{} B", stream.window)},

@@ -90,13 +90,15 @@ struct WatchCall {
   // The client's flow-control window, sent when the connection opens; 0 = the default (http2.h).
   std::uint32_t window = 0;
   std::uint32_t frame = 0;
-  bool needs_leader = false;  // the stream's "hasleader" metadata (clientv3.WithRequireLeader)
+  bool needs_leader = false;   // the stream's "hasleader" metadata (clientv3.WithRequireLeader)
+  bool small_buffers = false;  // the stream gets kSmallWindow and kSmallEventSlots; not in etcd
 
   template <class Visit>
   void fields(Visit&& visit) const {
     visit("stream", stream), visit("request", request), visit("token", token);
     visit("window", window), visit("frame", frame);
     if (needs_leader) visit("needs_leader", needs_leader);
+    if (small_buffers) visit("small_buffers", small_buffers);
   }
   friend bool operator==(const WatchCall&, const WatchCall&) = default;
 };

@@ -7,8 +7,10 @@
 
 namespace orrery::server {
 
-void Http2Connection::open(std::uint64_t stream) {
-  streams_.put(stream, OutStream{.window = settings_.window, .queue = {}});
+void Http2Connection::open(std::uint64_t stream, bool is_small) {
+  OutStream out{.queue = {}, .is_small = is_small};
+  out.window = initial_window(out);
+  streams_.put(stream, std::move(out));
 }
 
 void Http2Connection::close(std::uint64_t stream) {
@@ -19,7 +21,7 @@ void Http2Connection::close(std::uint64_t stream) {
 bool Http2Connection::has_capacity(std::uint64_t stream) const {
   const OutStream* out = streams_.find(stream);
   if (out == nullptr) return true;
-  const std::uint64_t quota = write_quota();
+  const std::uint64_t quota = write_quota(*out);
   /// True if the stream's write quota has room.
   return out->queued < quota;
 }

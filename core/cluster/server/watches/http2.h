@@ -26,6 +26,8 @@ inline constexpr std::uint64_t kFrameHead = 9;    // HTTP/2
 inline constexpr std::uint64_t kMessageHead = 5;  // gRPC: compressed flag and length
 inline constexpr std::int64_t kConnectionWindow = 65'535;
 inline constexpr std::uint64_t kWriteQuota = 65'536;
+inline constexpr std::uint32_t kSmallWindow =
+    64;  // also the write quota of `watch --small-buffers`
 
 // The settings that the client announced when it opened the connection.
 struct Http2Settings {
@@ -51,8 +53,14 @@ struct OutStream {
   Sequence<OutMessage> queue;
   std::uint64_t queued = 0;
   std::uint64_t frames = 0;  // sent so far
+  bool is_small = false;     // its initial window is kSmallWindow, and not the connection's setting
 
-  ORRERY_FIELDS(window, queue, queued, frames);
+  template <class Visit>
+  void fields(Visit&& visit) const {
+    visit("window", window), visit("queue", queue), visit("queued", queued);
+    visit("frames", frames);
+    if (is_small) visit("is_small", is_small);
+  }
   friend bool operator==(const OutStream&, const OutStream&) = default;
 };
 
@@ -70,9 +78,12 @@ class Http2Connection {
   explicit Http2Connection(Http2Settings settings) : settings_(settings) {}
 
   const Http2Settings& settings() const { return settings_; }
+  std::uint32_t initial_window(const OutStream& out) const {
+    return out.is_small ? kSmallWindow : settings_.window;
+  }
   // A stream accepts another response while it has fewer bytes queued than this.
-  std::uint64_t write_quota() const {
-    return std::min<std::uint64_t>(kWriteQuota, settings_.window);
+  std::uint64_t write_quota(const OutStream& out) const {
+    return std::min<std::uint64_t>(kWriteQuota, initial_window(out));
   }
 
   std::int64_t window() const { return window_; }
@@ -80,7 +91,7 @@ class Http2Connection {
   // The open streams, by the client's ID for each.
   const OrderedMap<std::uint64_t, OutStream>& streams() const { return streams_; }
 
-  void open(std::uint64_t stream);
+  void open(std::uint64_t stream, bool is_small = false);
   // Closes the stream and drops its unsent data.
   void close(std::uint64_t stream);
 

@@ -37,7 +37,8 @@ void give_credit(ClientContext& context, const Watch& watch) {
   for (const std::uint64_t number : watches_on(context.client, watch.stream)) {
     read += context.client.watches.find(number)->read_bytes;
   }
-  if (read == 0 || read < connection->window / 4) return;
+  const std::uint32_t window = watch.small_buffers ? server::kSmallWindow : connection->window;
+  if (read == 0 || read < window / 4) return;
   for (const std::uint64_t number : watches_on(context.client, watch.stream)) {
     if (context.client.watches.find(number)->read_bytes != 0) context.watch(number).read_bytes = 0;
   }

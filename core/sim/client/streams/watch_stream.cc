@@ -26,6 +26,7 @@ void send_watch_call(ClientContext& context, const Watch& watch, server::WatchCa
   call.window = connection.window;
   call.frame = connection.frame;
   call.needs_leader = watch.needs_leader;
+  call.small_buffers = watch.small_buffers;
   ++traffic.requests;
   traffic.bytes_sent +=
       server::kFrameHead + server::kMessageHead + rpc::encode(call.request).size();
@@ -87,11 +88,13 @@ void Client::begin(ClientContext& context, const BeginWatch& command) {
   if (command.window != 0) watch.window = command.window;
   watch.frame = command.frame;
   watch.needs_leader = command.needs_leader;
+  watch.small_buffers = command.small_buffers;
   if (const std::uint64_t* first = context.client.named_watches.find(command.shares)) {
     const Watch& shared = *context.client.watches.find(*first);
     watch.stream = shared.stream;
     watch.via = shared.via;
     watch.process = shared.process;
+    watch.small_buffers = shared.small_buffers;
   }
   add_watch(context, std::move(watch));
 }

@@ -76,6 +76,7 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
     if (watch->window != 0 || watch->frame != 0 || arguments.has("--slow")) {
       approximate("the real watch has no --window, --frame or --slow");
     }
+    if (watch->small_buffers) approximate("the real watch has etcd's buffers, not small ones");
     watches_.insert(watch->name);
   } else if (const std::string name = watch_name_in(command);
              !watches_.contains(name) && !sessions_.contains(name)) {

@@ -59,7 +59,8 @@ TEST(Workloads, StopWhenARequestFailsOrABreakpointIsHit) {
 }
 
 TEST(Stall, TheStallCommandMakesAWatcherAVictimThatCatchesUpWhenResumed) {
-  for (const std::string watch : {"a", "a --prefix --slow", "a b --window 100", "\"\" --prefix"}) {
+  for (const std::string watch :
+       {"a", "a --prefix --slow", "a b --window 100", "a --small-buffers", "\"\" --prefix"}) {
     TestConsole console;
     console.run("cluster 1\nsettle\nwatch " + watch +
                 "\nstall w1\nexpect victims == 1 and n1.rev < 200");
@@ -83,6 +84,25 @@ TEST(SlowWatches, ReadNothingUntilResumed) {
   console.run(
       "watch a --slow\nput a 1\nrun 1s\nexpect w1.events == 0\nresume w1\nexpect w1.events == 1");
   expect_replays(console);
+}
+
+TEST(SlowWatches, WithSmallBuffersBecomeVictimsWithinTenPutsAndLoseNothing) {
+  for (const std::string key : {"a", "/registry/pods/kube-system/coredns-5d78c9869d-x7k2p"}) {
+    TestConsole console = elected();
+    // The first watch opens the connection, and keeps etcd's sizes.
+    console.run("watch " + key + " --slow\nwatch " + key + " --slow --small-buffers");
+    console.run("repeat 10 put " + key + " %\nrun 1s");
+    console.run("expect w1.pool == synced and victims == 1");
+    console.run("resume w2\nrun 1s\nexpect w2.pool == synced and w2.events == 10");
+    expect_replays(console);
+  }
+}
+
+TEST(SlowWatches, SmallBuffersBelongToTheWatchThatOpensTheStream) {
+  TestConsole console = elected();
+  console.run("watch a --small-buffers\nwatch b --with w1\nrepeat 20 put b %\nrun 1s");
+  console.run("expect w2.events == 20");
+  EXPECT_TRUE(has(console.error("watch c --with w1 --small-buffers"), "belong to the stream"));
 }
 
 TEST(Compactions, TheCompactCommandCanCrashAMemberBetweenTwoBatches) {

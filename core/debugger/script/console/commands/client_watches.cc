@@ -32,6 +32,12 @@ Result<client::ClientCommand> begin_watch(const Arguments& arguments) {
   out.frame = static_cast<std::uint32_t>(arguments.integer("--frame", 0));
   out.needs_leader = arguments.is_on("--require-leader");
   out.shares = arguments.text("--with");
+  out.small_buffers = arguments.is_on("--small-buffers");
+  if (out.small_buffers && !out.shares.empty()) {
+    return fail(Errc::InvalidArgument,
+                "--small-buffers cannot be combined with --with, because the buffers belong to the "
+                "stream. Give it to the watch that opens the stream");
+  }
   return out;
 }
 
@@ -105,6 +111,10 @@ constexpr std::array kWatchFlags{
             "maximum HTTP/2 frame size in bytes; first watch only, like --window", "0"},
     FlagRow{"slow", '\0', "", "",
             "stop reading from the watch as soon as it is created, to simulate a slow client"},
+    FlagRow{"small-buffers", '\0', "", "",
+            "give this watch's stream a channel of 4 responses and a flow-control window of 64 "
+            "bytes, so that a slow reader becomes a victim within ten puts. etcd's sizes are 128 "
+            "responses and 64 KiB"},
     FlagRow{"with", '\0', "WATCH", "",
             "create the watch on the same gRPC stream as the named watch", "", "", 1},
 };

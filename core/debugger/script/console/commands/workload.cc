@@ -182,8 +182,7 @@ std::int64_t capacity_before_blocking(const sim::World& world, const FoundWatch&
   const auto* stream =
       connection == nullptr ? nullptr : connection->streams().find(found.watch->stream);
   if (stream == nullptr) return 0;
-  const auto quota = std::min<std::uint64_t>(connection->settings().window, server::kWriteQuota);
-  return stream->window + static_cast<std::int64_t>(quota) -
+  return stream->window + static_cast<std::int64_t>(connection->write_quota(*stream)) -
          static_cast<std::int64_t>(stream->queued);
 }
 

@@ -107,10 +107,11 @@ def test_candidates_without_leases_all_win_if_they_ignore_their_sessions(console
 
 
 @pytest.mark.parametrize(("release", "is_endless"), [("v3.4.23", True), ("v3.4.32", False), ("v3.5.13", True), ("v3.6.4", False)])
-def test_a_deposed_leader_of_an_early_release_reports_an_endless_lease(console, release, is_endless):
+@pytest.mark.parametrize("length", ["3s", "3200ms"])
+def test_a_deposed_leader_of_an_early_release_reports_an_endless_lease(console, release, is_endless, length):
     question = "etcdctl lease timetolive L1 --endpoints=n2"
     setup = (exactly(release, 3), "move-leader n3", "run 1s", "lease grant 60", question)
-    answer = console(*setup, "partition n3 for 3s --silent", question).splitlines()[-1]
+    answer = console(*setup, f"partition n3 for {length} --silent", question).splitlines()[-1]
     assert "remaining(" in answer
     assert ("remaining(9223372036s)" in answer) == is_endless
 

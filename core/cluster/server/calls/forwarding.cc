@@ -2,6 +2,7 @@
 // live, and a learner's promotion. Raft forwards proposals itself.
 //   from: etcd server/etcdserver/v3_server.go (LeaseRenew, LeaseTimeToLive), server.go (PromoteMember)
 #include <algorithm>
+#include <utility>
 
 #include "server/calls/handler_parts.h"
 
@@ -9,6 +10,7 @@ namespace orrery::server {
 namespace {
 
 constexpr Nanos kAskAgain = millis(500);  // until a leader that does not answer is asked again
+constexpr Nanos kPauseAfterFailure = millis(50);
 
 // A lease call is sent again if the leader's apply loop was behind.
 bool was_apply_behind(const Context& context, const HandlerLane& handler,
@@ -80,7 +82,6 @@ void begin_dial(const Context& context, const HandlerLane& handler, LeaderWait& 
 
 void continue_dial(Context& context, std::uint64_t no, const HandlerLane& handler,
                    LeaderWait& wait) {
-  constexpr Nanos kPauseAfterFailure = millis(50);
   if (context.now() >= *wait.dials_until) {
     wait.dials_until.reset();
     wait.forwarded_to = {};
@@ -119,7 +120,12 @@ Forwarding forward(Context& context, std::uint64_t no, HandlerLane& handler, Lea
     return Forwarding::Waits;
   }
   if (is_request_open(context, wait)) {
+    wait.was_hanging = context.has_correction(Correction::ForwardingDialsLeader);
     wait.retry_at = std::min(context.now() + kAskAgain.value(), handler.deadline);
+    return Forwarding::Waits;
+  }
+  if (std::exchange(wait.was_hanging, false)) {  // the answer may now be on its way
+    wait.retry_at = std::min(context.now() + kPauseAfterFailure.value(), handler.deadline);
     return Forwarding::Waits;
   }
   if (const Nanos look = next_look_for_leader(context, handler, wait); look > context.now()) {

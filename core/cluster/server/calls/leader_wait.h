@@ -22,8 +22,9 @@ struct LeaderWait {
   Address forwarded_to;  // the member whose answer WaitPeer waits for
   Nanos retry_at;        // when the current wait ends at the latest
   std::optional<Nanos> dials_until;  // set while it tries to connect to `forwarded_to`
+  bool was_hanging = false;          // at the last look, that member could not answer
 
-  ORRERY_FIELDS(awaited, forwarded_to, retry_at, dials_until);
+  ORRERY_FIELDS(awaited, forwarded_to, retry_at, dials_until, was_hanging);
   friend bool operator==(const LeaderWait&, const LeaderWait&) = default;
 };
 

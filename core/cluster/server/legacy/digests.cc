@@ -92,6 +92,7 @@ Digest HandlerLane::digest() const {
   if (const auto* read = get_if<ReadCall>(&kind); read && read->held)
     out = continued(out, *read->held);
   if (client_deadline) out = continued(out, *client_deadline);
+  if (own.wait.was_hanging) out = continued(out, own.wait.was_hanging);
   return own.wait.dials_until ? continued(out, *own.wait.dials_until) : out;
 }
 

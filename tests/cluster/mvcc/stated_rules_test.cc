@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "mvcc/compaction_meta.h"
+#include "proto/codec.h"
 #include "tests/cluster/error_of.h"
 #include "tests/cluster/mvcc/kit.h"
 
@@ -91,15 +92,15 @@ TEST(MvccStage3, ARangesRevisionMustLieBetweenTheCompactionAndNow) {
   Fixture fixture = with_three_puts();
   set_compact_revision(fixture.store, 3);
   const std::string none = error_of(Result<void>());
-  struct Row {
+  struct Case {
     std::int64_t revision;
     std::string alone;
     std::string in_txn;
   };
-  for (const Row& row :
-       {Row{-1, none, error_of(Errc::Compacted)}, Row{0, none, none},
-        Row{2, error_of(Errc::Compacted), error_of(Errc::Compacted)}, Row{3, none, none},
-        Row{4, none, none}, Row{5, error_of(Errc::FutureRev), error_of(Errc::FutureRev)}}) {
+  for (const Case& row :
+       {Case{-1, none, error_of(Errc::Compacted)}, Case{0, none, none},
+        Case{2, error_of(Errc::Compacted), error_of(Errc::Compacted)}, Case{3, none, none},
+        Case{4, none, none}, Case{5, error_of(Errc::FutureRev), error_of(Errc::FutureRev)}}) {
     const rpc::RangeRequest range = range_of("a", {}, row.revision);
     EXPECT_EQ(error_of(plan_for(fixture, range)), row.alone) << "at " << row.revision;
     EXPECT_EQ(error_of(plan_for(fixture, txn_of({op(range_of("b")), op(range)}))), row.in_txn)
@@ -129,6 +130,8 @@ TEST(MvccStage3, LessIsStrictAndADamagedRecordFailsEveryCompare) {
   damage_record(fixture, 4);
 
   EXPECT_FALSE(version_is_below(4));
+  EXPECT_FALSE(chooses_success(
+      fixture, compare_of(rpc::CompareTarget::Version, "a", rpc::CompareResult::Greater, 3)));
 }
 
 TEST(MvccStage4, AStepReturnsItsRecordAndOnlyThePreviousOnesThatWereAskedFor) {
@@ -245,6 +248,25 @@ TEST(MvccStage7, TheRevisionIsAtLeastThatOfEachMarker) {
 
   EXPECT_EQ(scheduled.store.current_revision(), 7);
   EXPECT_EQ(finished.store.current_revision(), 8);
+}
+
+TEST(MvccStage7, ADamagedKeyOrValueIsNamedWithItsOwnError) {
+  const auto message_for = [](const Bytes& key, BytesView value) {
+    Fixture fixture;
+    fixture.backend.put(backend::Bucket::Key, key, Blob(value));
+    fixture.commit();
+    const Result<Store::Restored> restored = fixture.store.restore(fixture.backend);
+    return restored ? "no error" : restored.error().detail;
+  };
+  const auto expected = [](const Bytes& key, const Error& error) {
+    return text("cannot read the record {} of the key bucket: {}", hex(key), error.detail);
+  };
+  const Bytes key(BucketKeyBytes({2, 0}).view());
+
+  EXPECT_EQ(message_for(key + "zz", ""),
+            expected(key + "zz", decode_bucket_key(key + "zz").error()));
+  EXPECT_EQ(message_for(key, "\xff"),
+            expected(key, mvccpb::decode<mvccpb::KeyValueView>("\xff").error()));
 }
 
 TEST(MvccStage7, AFinishedCompactionGivesNoWarning) {

@@ -173,6 +173,14 @@ TEST(WatchStage4, ANoticeOrASendIsGoneIfItsWatcherIsGoneOrNoLongerUnsynced) {
   EXPECT_FALSE(member.store.has_event(kStream));
 }
 
+TEST(WatchStage4, ARoundsGroupHasOnlyTheWatchersThatItTook) {
+  Member member = member_with_stream({.watchers_per_sync = 1});
+  member.watch(1, create("a", 1));
+  member.watch(1, create("a", 1));
+
+  EXPECT_EQ(member.choose().group.size(), 1U);
+}
+
 TEST(WatchStage4, MinRevisionNeverFalls) {
   Member member = member_with_stream();
   member.put("a");

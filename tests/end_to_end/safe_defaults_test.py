@@ -252,7 +252,7 @@ def test_play_fails_on_a_violation_that_the_script_does_not_expect(orrery, scrip
 
 
 @pytest.mark.parametrize("lines", [["put k v", 'expect exists("k")'], ["put k v", 'expect eventually within 1s: exists("k")'],
-                                   ["always up: count(m.up) == 3", "put k v"]])
+                                   ["always up: count(m.status == running) == 3", "put k v"]])
 def test_the_search_finds_a_fault_that_breaks_a_check(orrery, script, lines):
     orrery("play", script("cluster 3", "settle", *lines))
     found = orrery("fuzz", "s.crank", "--faults", 1, "--finds", 1, "--only", "crashes", status=1)

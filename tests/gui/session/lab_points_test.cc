@@ -143,7 +143,7 @@ TEST(LabParts, InAStudentCopyTheLastHintOffersTheWayBackAndTellsTheTeacher) {
   on.write("77-small/scenario.crank",
            course::mark_of("", "small") +
                "cluster 1\nsettle\ntask Write a.\nhint Put it.\naim n1.exists(\"a\")\n");
-  ASSERT_TRUE(on.open_lab(lab, Stepping::Reader));
+  ASSERT_TRUE(on.files().open_lab(lab, Stepping::Reader));
   go_to_task(on);
   const std::size_t start = on.position();
   on.type("put b 1|hint");

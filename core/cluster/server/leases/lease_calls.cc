@@ -106,8 +106,7 @@ std::optional<LeaseQueryPhase> lease_query_call(Context& context, std::uint64_t 
       return forwarding == Forwarding::Waits ? LeaseQueryPhase::WaitPeer : LeaseQueryPhase::Answer;
     }
 
-    case LeaseQueryPhase::
-        WaitPeer:  // runs only if it is time to ask again; the answer leads to Answer
+    case LeaseQueryPhase::WaitPeer:  // runs only to ask again; the answer leads to Answer
       return LeaseQueryPhase::Forward;
 
     case LeaseQueryPhase::Serve:  // waits while the backend commits

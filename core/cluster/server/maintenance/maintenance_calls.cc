@@ -247,8 +247,7 @@ std::optional<MaintenancePhase> maintenance_call(Context& context, std::uint64_t
       return admit_maintenance(context, no, handler, request);
 
     // Status, the hashes and Downgrade, of which only the last needs the current state
-    case MaintenancePhase::
-        WaitRead:  // waits until read_loop releases its round, perhaps with an error
+    case MaintenancePhase::WaitRead:  // waits until read_loop releases or fails its round
       return handler.error ? MaintenancePhase::Answer : MaintenancePhase::Serve;
     case MaintenancePhase::Serve:  // waits while the backend commits
       return serve_maintenance(context, handler, request);

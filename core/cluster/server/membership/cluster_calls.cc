@@ -288,8 +288,7 @@ std::optional<ClusterPhase> cluster_call(Context& context, std::uint64_t no, Han
       if (forwarding == Forwarding::NotNeeded) return ClusterPhase::Admit;
       return forwarding == Forwarding::Waits ? ClusterPhase::WaitPeer : ClusterPhase::Answer;
     }
-    case ClusterPhase::
-        WaitPeer:  // runs only if it is time to ask again; the answer leads to Answer
+    case ClusterPhase::WaitPeer:  // runs only to ask again; the answer leads to Answer
       return ClusterPhase::Forward;
 
     case ClusterPhase::Propose: {  // waits for a leader, or the deadline

@@ -86,8 +86,7 @@ std::optional<ReadCallPhase> read_call(Context& context, std::uint64_t no, Handl
       join_next_read_round(context, no);
       return ReadCallPhase::WaitRead;
 
-    case ReadCallPhase::
-        WaitRead:  // waits until read_loop releases its round, perhaps with an error
+    case ReadCallPhase::WaitRead:  // waits until read_loop releases or fails its round
       return handler.error ? ReadCallPhase::Answer : ReadCallPhase::Serve;
 
     // The transaction fixes the revision that the read sees, so an entry that is half applied stays invisible.

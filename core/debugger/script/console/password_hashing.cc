@@ -18,6 +18,10 @@ constexpr std::string_view kHashLabel = "bcrypt:";
 // Before it, a line had the bare hash in the password's place.
 constexpr std::uint32_t kModelWithHashLabel = 11;
 
+bool has_labels(const sim::World& world) {
+  return world.config().settings.model() >= kModelWithHashLabel;
+}
+
 // The hash that some member stores for this user, if the password matches it.
 std::string stored_hash(const sim::World& world, const std::string& user,
                         const std::string& password) {
@@ -43,13 +47,12 @@ Result<std::string> hidden_word(const sim::World& world, const std::string& user
 
 Result<std::string> hidden(const sim::World& world, const std::string& user,
                            const std::string& password) {
-  const bool has_labels = world.config().settings.model() >= kModelWithHashLabel;
   const bool is_hash = auth::is_hash(password);
-  if (without_hash_label(password) != password || (is_hash && !has_labels)) return password;
+  if (without_hash_label(password) != password || (is_hash && !has_labels(world))) return password;
   // A member would take a bare hash for the password that it stands for, so that is hashed even in 3.4.
   if (world.config().version == server::Version::V3_4 && !is_hash) return password;
   return hidden_word(world, user, password).map([&](const std::string& hash) {
-    return has_labels ? text("{}{}", kHashLabel, hash) : hash;
+    return with_hash_label(hash, world);
   });
 }
 
@@ -178,6 +181,11 @@ std::string without_hash_label(const std::string& password) {
   const bool is_labeled = password.starts_with(kHashLabel) &&
                           auth::is_hash(std::string_view(password).substr(kHashLabel.size()));
   return is_labeled ? password.substr(kHashLabel.size()) : password;
+}
+
+std::string with_hash_label(const std::string& password, const sim::World& world) {
+  const bool is_labeled = has_labels(world) && auth::is_hash(password);
+  return is_labeled ? text("{}{}", kHashLabel, password) : password;
 }
 
 CommandBody with_other_passwords(const CommandBody& body,

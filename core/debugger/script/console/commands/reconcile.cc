@@ -18,6 +18,7 @@
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
+#include "script/console/password_hashing.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/text/scanner.h"
 #include "sim/world_lookups.h"
@@ -105,7 +106,9 @@ class ReconcilePass {
         flags_(text("--client=c{}", informer.client)) {
     if (informer.program->via != 0) flags_ += text(" --via=n{}", informer.program->via);
     const client::Login& login = informer.program->login;
-    if (!login.name.empty()) flags_ += " --user=" + word_text(login.name + ":" + login.password);
+    if (login.name.empty()) return;
+    flags_ +=
+        " --user=" + word_text(login.name + ":" + with_hash_label(login.password, on.world()));
   }
 
   Result<void> run() {

@@ -231,6 +231,8 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
 
 // Matches the type exactly, so that "MsgApp" does not match "MsgAppResp".
 bool is_of_type(const server::Payload& payload, std::string_view type) {
+  // A snapshot travels with its database, outside the stream of Raft messages.
+  if (holds_alternative<CopyOnWrite<server::SnapshotPost>>(payload)) return type == "MsgSnap";
   const auto* message = get_if<raftpb::Message>(&payload);
   return message != nullptr && raftpb::to_text(message->type) == type;
 }

@@ -227,7 +227,10 @@ Result<SourcePlace> find_stored_place(std::string_view name) {
   if (name.find('.') == std::string_view::npos) {
     const auto phase = std::ranges::find(kFormerPhases, name, &FormerPhase::was);
     const auto start = phase == kFormerPhases.end() ? std::nullopt : place_of_case(*phase);
-    return start ? *start : find_place(current_name(name));
+    if (start) return *start;
+    // The new name may since have become a phase, or have been changed again.
+    const std::string_view renamed = current_name(name);
+    return renamed == name ? today : find_stored_place(renamed);
   }
   const std::string_view file = name.substr(0, name.find(':'));
   if (find_place(file)) return today;

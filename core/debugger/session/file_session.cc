@@ -72,7 +72,8 @@ Capabilities for_loaded(const Capabilities& capabilities) {
   return out;
 }
 
-// The condition of an `expect`, `goal` or `until`, also within `quietly`. Empty for other commands.
+// The condition of an `expect`, `goal` or `until`, also within `quietly`. Empty for other commands, and for those that
+// check an event or an output.
 script::Expression checked_by(const script::CommandBody& body) {
   if (const script::Arguments* quietly = script::arguments_of(body, "quietly")) {
     const auto inner = script::parse_command_text("", quietly->text("TEXT"));
@@ -80,7 +81,8 @@ script::Expression checked_by(const script::CommandBody& body) {
   }
   if (!is_command(body, {"expect", "goal", "until"})) return {};
   const script::Arguments& arguments = get<script::PlainCommand>(body).arguments;
-  return arguments.expression(arguments.has("ASSERTION") ? "ASSERTION" : "CONDITION");
+  if (arguments.has("ASSERTION")) return arguments.expression("ASSERTION");
+  return arguments.has("CONDITION") ? arguments.expression("CONDITION") : script::Expression();
 }
 
 // The client reports success when the response arrives, which is before the file is written.

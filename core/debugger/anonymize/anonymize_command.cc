@@ -12,6 +12,7 @@
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/txn_text.h"
+#include "sim/hash_label.h"
 
 namespace orrery::anonymize {
 namespace {
@@ -65,7 +66,7 @@ class Line {
 
   // A hash keeps its label, and gets the pseudonym that it has on a disk.
   std::string secret(const std::string& password) {
-    const std::string bare = script::without_hash_label(password);
+    const std::string bare = sim::without_hash_label(password);
     return password.substr(0, password.size() - bare.size()) + pseudonyms_(Datum::Secret, bare);
   }
 

@@ -10,6 +10,7 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/world_facts.h"
 #include "explain/trace/request_text.h"
+#include "sim/hash_label.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -113,7 +114,8 @@ std::optional<std::pair<client::Login, std::string>> root_login(const sim::World
   const std::string option = take_option(line, "new-user-password");
   const std::string password = option.substr(option.find('=') + 1);
   if (password.empty() || password.starts_with('"')) return std::nullopt;
-  return std::pair(client::Login{"root", password}, " --user=root:" + password);
+  return std::pair(client::Login{"root", sim::without_hash_label(password)},
+                   " --user=root:" + password);
 }
 
 // An operator's command. It runs as root if authentication is on and the run shows root's password, and

@@ -161,9 +161,9 @@ class Stories(unittest.TestCase):
         self.assertNotRegex(said, "did not respond|an election needs")
 
     def test_a_late_renewal_has_reached_the_leader(self):
-        scenario = f"{SETTLED}; lease grant 5; put a x --lease=L1; etcdctl lease keep-alive L1 &; partition n3 for 4s"
+        scenario = f"{SETTLED}; lease grant 5; put a x --lease=L1; etcdctl lease keep-alive L1 &; partition n3 for 4s --silent"
         said = answer(f"{scenario}; run 700ms; crash n1 for 1s; run 12s; get a", "request")["answer"]
-        self.assertRegex(said, r"its TTL of 5 s ran out after its last renewal at 4\.\d+ s")
+        self.assertRegex(said, r"its TTL of 5 s ran out after its last renewal at 5\.\d+ s")
 
     def test_a_quorum_that_returns_is_not_blamed_for_an_isolated_member(self):
         scenario = f"{SETTLED}; put a 1; crash n1 for 4s; run 100ms; partition n2 for 8s; run 1500ms; put a 2"

@@ -8,6 +8,7 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/trace/decision.h"
 #include "explain/trace/obstacles.h"
+#include "explain/trace/request_text.h"
 #include "explain/trace/watch_obstacles.h"
 #include "sim/world_lookups.h"
 #include "watch/watcher.h"
@@ -284,6 +285,19 @@ class TraceBuilder {
     return {error_cause(*check_), check_->step};
   }
 
+  // etcdctl makes some errors itself, such as that of a `move-leader` whose endpoints include no leader.
+  DecidingFact etcdctl_error_fact(std::size_t step) {
+    const sim::World then = run_.world_at(step);
+    const server::VolatileState* memory = sim::find_running(then, attempt_->member);
+    if (!request_.error || request_.error->code != Errc::NotLeader || memory == nullptr) {
+      return {text("c{} gave up with this error after a response from n{}: {}.", request_.client,
+                   attempt_->member, request_.result)};
+    }
+    const NodeId leader = memory->raft.leader();
+    return {text("Only the leader serves `move-leader`, and n{} {}.", attempt_->member,
+                 leader == NodeId(0) ? "knows of none" : "follows " + member_name(then, leader))};
+  }
+
   DecidingFact call_fact() {
     if (out_.outcome == RequestOutcome::CompareFailed && out_.txn && !out_.txn->sentence.empty()) {
       return {out_.txn->sentence, out_.txn->step};
@@ -304,12 +318,8 @@ class TraceBuilder {
     if (!has_ended)
       return blocked_fact(waits_for(request_, *attempt_, world_, position_), position_);
     if (out_.outcome == RequestOutcome::Error) {
-      // etcdctl makes some errors itself, such as that of a `move-leader` whose endpoints include no leader.
       const Milestone* delivered = attempt_->find(TraceStage::Delivered, until);
-      if (delivered != nullptr && delivered->number < 0) {
-        return {text("c{} gave up with this error after a response from n{}: {}.", request_.client,
-                     attempt_->member, request_.result)};
-      }
+      if (delivered != nullptr && delivered->number < 0) return etcdctl_error_fact(delivered->step);
       return {text("n{} returned this error itself: {}.", attempt_->member, request_.result)};
     }
     return blocked_fact(waits_for(request_, *attempt_, run_.world_at(until - 1), until - 1),

@@ -23,6 +23,7 @@
 #include "script/console/syntax/parser.h"
 #include "server/membership/membership.h"
 #include "server/membership/peer_urls.h"
+#include "sim/hash_label.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -144,9 +145,10 @@ std::string free_name(const sim::World& world, std::string_view stem) {
 client::Login login_of(const Arguments& arguments) {
   const std::string user = arguments.text("--user");
   const std::size_t colon = user.find(':');
-  return {.name = user.substr(0, colon),
-          .password = colon == std::string::npos ? "" : without_hash_label(user.substr(colon + 1)),
-          .keeps_token = arguments.is_on("--keep-token")};
+  return {
+      .name = user.substr(0, colon),
+      .password = colon == std::string::npos ? "" : sim::without_hash_label(user.substr(colon + 1)),
+      .keeps_token = arguments.is_on("--keep-token")};
 }
 
 // The single endpoint that was named, or 0 to let the client choose.

@@ -8,13 +8,13 @@
 #include "base/text.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
+#include "sim/hash_label.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
 
 namespace {
 
-constexpr std::string_view kHashLabel = "bcrypt:";
 // Before it, a line had the bare hash in the password's place.
 constexpr std::uint32_t kModelWithHashLabel = 11;
 
@@ -48,7 +48,8 @@ Result<std::string> hidden_word(const sim::World& world, const std::string& user
 Result<std::string> hidden(const sim::World& world, const std::string& user,
                            const std::string& password) {
   const bool is_hash = auth::is_hash(password);
-  if (without_hash_label(password) != password || (is_hash && !has_labels(world))) return password;
+  if (sim::without_hash_label(password) != password || (is_hash && !has_labels(world)))
+    return password;
   // A member would take a bare hash for the password that it stands for, so that is hashed even in 3.4.
   if (world.config().version == server::Version::V3_4 && !is_hash) return password;
   return hidden_word(world, user, password).map([&](const std::string& hash) {
@@ -177,15 +178,9 @@ Result<CommandBody> without_passwords(const CommandBody& body, const sim::World&
   return CommandBody(std::move(out));
 }
 
-std::string without_hash_label(const std::string& password) {
-  const bool is_labeled = password.starts_with(kHashLabel) &&
-                          auth::is_hash(std::string_view(password).substr(kHashLabel.size()));
-  return is_labeled ? password.substr(kHashLabel.size()) : password;
-}
-
 std::string with_hash_label(const std::string& password, const sim::World& world) {
   const bool is_labeled = has_labels(world) && auth::is_hash(password);
-  return is_labeled ? text("{}{}", kHashLabel, password) : password;
+  return is_labeled ? text("{}{}", sim::kHashLabel, password) : password;
 }
 
 CommandBody with_other_passwords(const CommandBody& body,

@@ -24,9 +24,7 @@ bool may_hold_password(const CommandBody& body);
 Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world);
 // The same for an external client's request, in which even a hash is treated as a plaintext password.
 Result<rpc::Request> without_passwords(const rpc::Request& request, const sim::World& world);
-// The hash in "bcrypt:HASH". Any other password is returned as it is.
-std::string without_hash_label(const std::string& password);
-// The reverse: how a line spells the password of a login in this world.
+// How a line spells the password of a login in this world.
 std::string with_hash_label(const std::string& password, const sim::World& world);
 // The command with another word in the place of each password or hash, also in a command that it holds.
 CommandBody with_other_passwords(const CommandBody& body,

@@ -107,7 +107,7 @@ TEST(Question, AWatchThatIsAheadOfAnErasedStoreSaysWhichRevisionItAwaits) {
 }
 
 TEST(Question, ASilentWatchSaysWhyNoWriteWasForIt) {
-  AskedRun run("watch /jobs --name w1 &\nsettle\nput /jobs/1 x\nsettle");
+  AskedRun run("watch /jobs --name w1 --require-leader=false &\nsettle\nput /jobs/1 x\nsettle");
   EXPECT_THAT(run.ask("no event").found.sentence, HasSubstr("outside the watched keys (/jobs)"));
   run.play("put /jobs y\nsettle");
   EXPECT_EQ(run.ask("w1").text, "Why did w1 receive the put of /jobs = y?");

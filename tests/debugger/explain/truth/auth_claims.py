@@ -122,7 +122,7 @@ TOKENS = [
     state(
         "The password given for user {user} is wrong",
         lambda s: has(s, f"user {s['user']}")
-        and flag_in(s.line, "user").split(":")[1] not in s.done(f"user add {s['user']}")[-1].line,
+        and flag_in(s.line, "user").split(":", 1)[1] not in s.done(f"user add {s['user']}")[-1].line,
     ),
     state("User {user} was created with --no-password", lambda s: s.done(f"user add {s['user']} --no-password")),
     state('It comes after c1\'s "{q}"', lambda s: s.done(s["q"]) and caller(s) == s["q"].split()[-1]),

@@ -7,6 +7,7 @@
 #include "script/console/client_submission.h"
 #include "script/console/commands/client.h"
 #include "script/console/password_hashing.h"
+#include "sim/hash_label.h"
 
 namespace orrery::script {
 
@@ -40,7 +41,7 @@ Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
 // If the password has been replaced with its hash (script/console/password_hashing.h), the request carries the hash.
 template <class Request>
 client::ClientCommand with_password(Request request, const std::string& password) {
-  if (const std::string hash = without_hash_label(password); auth::is_hash(hash)) {
+  if (const std::string hash = sim::without_hash_label(password); auth::is_hash(hash)) {
     request.hashed_password = base64(hash);
   } else {
     request.password = password;

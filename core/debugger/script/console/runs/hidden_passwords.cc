@@ -10,6 +10,7 @@
 #include "script/console/password_hashing.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/syntax/parser.h"
+#include "sim/hash_label.h"
 
 namespace orrery::script {
 
@@ -22,7 +23,7 @@ class StandIns {
 
   std::string of(const std::string& password) {
     constexpr std::size_t kLetters = 23;  // a to w
-    if (password.empty() || auth::is_hash(without_hash_label(password))) return password;
+    if (password.empty() || auth::is_hash(sim::without_hash_label(password))) return password;
     // bcrypt ignores the rest, so two passwords that begin alike must stay the same.
     const auto [known, is_new] =
         known_.try_emplace(password.substr(0, auth::kLongestPassword), known_.size());

@@ -251,8 +251,19 @@ def test_play_fails_on_a_violation_that_the_script_does_not_expect(orrery, scrip
     assert json.loads(orrery("play", "s.crank", "--json", status=status).splitlines()[-1])["holds"] == (status == 0)
 
 
+@pytest.mark.parametrize("included, status", [(["cluster 1"], 1), (["run 1ms"], 0)])
+def test_play_judges_a_run_when_an_included_script_ends_it(orrery, script, included, status):
+    script(*included, name="part.crank")
+    script(*BUGGY, "quietly include part.crank", *(["expect violations > 0"] if status == 0 else []))
+    orrery("play", "s.crank", "--quiet", status=status)
+
+
+def test_play_accepts_checks_that_have_no_condition(orrery, script):
+    orrery("play", script("cluster 1", "settle", "put k v &", "until committed", "get k", "expect output", "k", "v"))
+
+
 @pytest.mark.parametrize("lines", [["put k v", 'expect exists("k")'], ["put k v", 'expect eventually within 1s: exists("k")'],
-                                   ["always up: count(m.status == running) == 3", "put k v"]])
+                                   ["always up: count(m.status == up) == 3", "put k v"]])
 def test_the_search_finds_a_fault_that_breaks_a_check(orrery, script, lines):
     orrery("play", script("cluster 3", "settle", *lines))
     found = orrery("fuzz", "s.crank", "--faults", 1, "--finds", 1, "--only", "crashes", status=1)

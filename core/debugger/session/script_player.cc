@@ -25,6 +25,13 @@ bool begins_again(const script::CommandBody& body) {
   return holds_alternative<script::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
 }
 
+bool includes_script(const script::CommandBody& body) {
+  const script::Arguments* quietly = script::arguments_of(body, "quietly");
+  if (quietly == nullptr) return is_command(body, {"include"});
+  const auto inner = script::parse_command_text("", quietly->text("TEXT"));
+  return inner && includes_script(inner->body);
+}
+
 }  // namespace
 
 Result<ScriptPlayer> ScriptPlayer::open(const std::string& file, const Variation& variation) {
@@ -41,13 +48,17 @@ LabScene ScriptPlayer::next() {
   LabScene scene{.command = cursor_.command(script_), .line = {}, .outcome = {}};
   scene.line = script::to_text(scene.command.body);
   ++position_;
-  if (looks_at_invariants_ && begins_again(scene.command.body)) {
-    find_broken(broken_, scene.command.place.line);
-  }
+  // Whether an included script ends the run is known only afterward.
+  const bool may_end_run = begins_again(scene.command.body) || includes_script(scene.command.body);
+  std::vector<ViolatedInvariant> of_this_run;
+  if (looks_at_invariants_ && may_end_run) find_broken(of_this_run, scene.command.place.line);
+  const std::uint64_t run = session_.interpreter().adoptions();
   const sim::Timeline& timeline = session_.interpreter().timeline();
   scene.from = timeline.position();
   scene.outcome = session_.execute(script_, cursor_.block(), cursor_.index());
   if (begins_again(scene.command.body)) scene.from = timeline.position();
+  if (begins_again(scene.command.body) || session_.interpreter().adoptions() != run)
+    broken_.insert(broken_.end(), of_this_run.begin(), of_this_run.end());
   if (holds_alternative<script::Listen>(scene.outcome.demand)) {
     scene.outcome.error =
         script::fail_at(

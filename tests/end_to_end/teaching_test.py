@@ -115,7 +115,7 @@ def test_a_shared_script_keeps_its_narration_as_text(orrery, tmp_path):
     orrery("share", "talk.crank", "--text", "--at", "ready")
     narration = (tmp_path / "talk.html").read_text("utf-8").partition('class="narration"')[2].partition("</ol>")[0]
     assert re.search("&lt;b&gt;租约.*Mark: ready.*How many keys.*<details>.*None yet", narration, re.DOTALL)
-    orrery("share", "talk.crank", "--text", "--anonymize")
+    orrery("share", "talk.crank", "--text", "--anonymize", "--force")
     assert "租约" not in (tmp_path / "talk.html").read_text("utf-8")
 
 
@@ -168,7 +168,7 @@ def test_an_unknown_subcommand_is_not_forbidden_silently(orrery, tmp_path):
         (["answer 1\ndel a"], 3, 3),
         (["answer 5\ndel a"], 1, 3),
         (["del a"], 1, 1),
-        (["answer 5\nshow me"], 0, 0),
+        (["answer 5\nshow me"], 0, 2),
     ],
 )
 def test_a_teacher_may_credit_any_answer(orrery, tmp_path, attempts, usual, credited):

@@ -16,7 +16,7 @@ def points_in(report):
     return int(earned), int(possible)
 
 
-@pytest.mark.parametrize("lab", [1, 4, 9, 13, 14, 17, 30])
+@pytest.mark.parametrize("lab", [1, 4, 9, 13, 14, 17, 18, 19, 30])
 def test_a_lab_plays_to_its_end(orrery, labs, lab):
     scenario = next(labs.glob(f"{lab:02}-*/scenario.crank")).read_text()
     last_passage = re.findall(r"^say (.*)", scenario, re.MULTILINE)[-1]
@@ -41,7 +41,10 @@ def test_a_wrong_function_earns_less_than_the_solution(orrery, labs, tmp_path):
     shutil.copy(key / "wrong/survivors-all.cc", tmp_path / "survivors.cc")
     report = orrery("grade", 13, "survivors.cc", status=1)
     assert points_in(report)[0] < earned
-    assert "a separate test" not in report
+    # Only a mistake that no scenario shows is sent to another run than its own.
+    in_scenarios, _, in_a_unit_case = report.partition("\n3. ")
+    assert "a separate test" not in in_scenarios
+    assert "a separate test" in in_a_unit_case
     # The printed command leads to the student's own line. tests/projects/solve.py checks the same for the projects.
     seen = orrery(*re.search(r"To see a run.*: orrery (.*)", report)[1].split())
     assert re.search(r"\|.*kept\.push_back\(r\);  \[yes\]", seen)

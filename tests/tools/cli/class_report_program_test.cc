@@ -20,8 +20,8 @@ class ClassGrading : public testing::Test {
   }
 
   ProcessResult grade(const std::string& lab) const {
-    return orrery(
-        text("grade {} --class {} --html {} --csv {}", lab, at("class"), at("html"), at("csv")));
+    return orrery(text("grade {} --class {} --html {} --csv {}", lab, at("class"), at("class.html"),
+                       at("class.csv")));
   }
 
   void expect_in(const std::string& name, const std::string& part) const {
@@ -46,8 +46,8 @@ TEST_F(ClassGrading, AChoiceIsTalliedAsOneHoweverVariantsOrderAndNameIt) {
 
   ASSERT_EQ(grade(at("lab")).status, 0);
 
-  expect_in("html", "0 of 5</td><td><b>5</b>: n");
-  expect_in("html", " leads<br></td>");
+  expect_in("class.html", "0 of 5</td><td><b>5</b>: n");
+  expect_in("class.html", " leads<br></td>");
 }
 
 TEST_F(ClassGrading, AClassroomsFolderGivesItsStudentsNamesAndLatestWork) {
@@ -68,7 +68,7 @@ TEST_F(ClassGrading, AClassroomsFolderGivesItsStudentsNamesAndLatestWork) {
     const ProcessResult result = grade(labs);
     ASSERT_EQ(result.status, 0) << result.err;
     for (const char* name : {"Anna Li", "Ben", "Cem"})
-      expect_in("csv", text(R"("{}","",2,)", name));
+      expect_in("class.csv", text(R"("{}","",2,)", name));
     for (const char* stray : {"class.json", "seats", "freed"}) {
       EXPECT_EQ(result.out.find(stray), std::string::npos) << result.out;
     }

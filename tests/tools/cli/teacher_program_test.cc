@@ -100,7 +100,7 @@ TEST_F(Teacher, AllLabsAreGradedIntoOneGradebookInTeachingOrder) {
   EXPECT_EQ(orrery("grade storage,nothing --class " + hand_ins).status, 2);
 }
 
-TEST_F(Teacher, CommandsThatTheConsoleAddsAreRecordedSoThatAnHonestRecordIsNotFlagged) {
+TEST_F(Teacher, AShellLineIsRecordedAsItsCommandSoThatAnHonestRecordIsNotFlagged) {
   const std::string record = folder_ + "/hand-ins/cleo.json";
   const ProcessResult typed =
       orrery("lab 1 --record " + record, "campaign n2\nsettle\nv=$(etcdctl put a 1)\nprint 1\n");
@@ -108,8 +108,8 @@ TEST_F(Teacher, CommandsThatTheConsoleAddsAreRecordedSoThatAnHonestRecordIsNotFl
 
   const std::string lines = platform::read_file(record).value_or("");
 
-  EXPECT_NE(lines.find("settle election"), std::string::npos) << lines;
-  EXPECT_NE(lines.find("put a 1"), std::string::npos) << lines;
+  EXPECT_NE(lines.find(R"("campaign n2\u000asettle\u000aput a 1\u000a)"), std::string::npos)
+      << lines;
   EXPECT_EQ(orrery("grade 1 --class " + folder_ + "/hand-ins").out.find("replay"),
             std::string::npos);
 }

@@ -24,7 +24,7 @@ namespace {
 
 using testing::HasSubstr;
 
-TEST(LabNumber, IsInTheTitleAndTheCommandsAndEveryOlderNameStillFindsTheLab) {
+TEST(LabNumber, IsInTheTitleAndTheCommandsAndFindsTheLab) {
   const std::vector<Lab> labs = labs_in(ORRERY_SOURCE_DIR "/labs");
   for (const Track& track : course_map(labs)) {
     for (std::size_t i = 0; i < track.labs.size(); ++i) {
@@ -32,9 +32,9 @@ TEST(LabNumber, IsInTheTitleAndTheCommandsAndEveryOlderNameStillFindsTheLab) {
       const std::string page = platform::read_file(lab.text()).value();
       EXPECT_THAT(page, testing::StartsWith(text("# Lab {}: ", lab.number)));
       EXPECT_THAT(page, HasSubstr(text("orrery lab {} ", lab.number)));
-      for (const std::string& name : {text("{}", lab.number), text("Lab {}", lab.number), lab.name,
-                                      text("{} {}", track.title, i + 1)})
+      for (const std::string& name : {text("{}", lab.number), text("Lab {}", lab.number), lab.name})
         EXPECT_EQ(find_lab(name, labs).value_or(Lab()), lab) << name;
+      EXPECT_FALSE(find_lab(text("{} {}", track.title, i + 1), labs));
     }
   }
 }

@@ -265,7 +265,7 @@ TEST(LabWithAnExercise, ShowsTheStarterCodeInPlaceOfTheSolution) {
     EXPECT_TRUE(progress.approach(0));
     return typed_into(progress.session(), line);
   };
-  for (const char* line : {"source catch_up.cc", "source watch/catch_up.cc:8"}) {
+  for (const char* line : {"source catch_up.cc", "source catch_up.cc:8", "source send_one"}) {
     EXPECT_THAT(shown("09-watcher-groups", line), HasSubstr("This placeholder"));
   }
   EXPECT_THAT(shown("09-watcher-groups", "source calls/wait_applied.cc"),

@@ -260,7 +260,9 @@ TEST_F(Unpack, AZipNameThatIsWronglyMarkedAsUtf8IsReadAsALegacyName) {
   std::string zip = zip_of({{"J\x94rg/a", "abc"}, {"b", "abc"}});
   zip[7] = zip[zip.find("PK\x01\x02") + 9] = 8;  // bit 11 of the flags
 
+  ::setenv("ORRERY_ARCHIVE_ENCODING", "CP437", 1);
   const auto unpacked = unpack(file("a.zip", zip));
+  ::unsetenv("ORRERY_ARCHIVE_ENCODING");
 
   ASSERT_TRUE(unpacked) << unpacked.error().detail;
   EXPECT_THAT(names_in((*unpacked)->folder()), ElementsAre("J\u00f6rg", "b"));

@@ -72,14 +72,23 @@ class Examples(unittest.TestCase):
 
 class Quick(Examples):
     def test_no_page_has_a_block_that_the_tests_do_not_know(self):
-        known = {"grading.md": {"sh"}, "own-lab.md": {"sh", "text"}, "own-raft.md": {"sh", ""}, "lab-commands.md": {"text"}}
-        known["projects.md"] = {"sh"}
+        known = {"grading.md": {"sh", "csv"}, "own-lab.md": {"sh", "text"}, "own-raft.md": {"sh", ""}}
+        known |= {"lab-commands.md": {"text"}, "projects.md": {"sh"}}
         for page in PAGES.rglob("*.md"):
             kinds = [kind for kind, _ in FENCE.findall(page.read_text("utf-8"))]
             if page.parent.name == "labs":
                 self.assertIn(kinds, ([], ["orrery"]), page)
             else:
                 self.assertEqual(set(kinds), known.get(page.name, set()), page)
+
+    def test_a_roster_that_credits_a_group(self):
+        (roster,) = blocks("grading.md", "csv")
+        self.write("roster.csv", roster)
+        submission = Path("class/Group A_7_assignsubmission_file/a.record")
+        (self.folder / submission.parent).mkdir(parents=True)
+        self.write(submission, "# Lab: first-watch\n\n# Part 1\nput hello world1\n")
+        self.shell("orrery grade 1 --class class --roster roster.csv --moodle out.csv")
+        self.assertEqual(re.findall(r"Participant \d+", self.read("out.csv")), ["Participant 12", "Participant 13"])
 
     def test_grading_a_project(self):
         # It builds Orrery, so only its spelling is checked here. tests/projects/solve.py runs the stages.

@@ -326,8 +326,10 @@ TEST_F(MirrorCommand, TheUserFlagAuthenticatesCallsThatNameNoUser) {
   const std::string story = script("cluster 1 --as v3.4.23\nput a 1\nget a\n");
 
   const Output as_nobody = mirror(story, serving.endpoints());
-  EXPECT_EQ(as_nobody.status, 1) << as_nobody.output;
-  EXPECT_NE(as_nobody.output.find("error 3: etcdserver: user name is empty"), std::string::npos)
+  EXPECT_EQ(as_nobody.status, 2) << as_nobody.output;
+  EXPECT_NE(
+      as_nobody.output.find("(n1: etcdserver: user name is empty), so the script was not sent"),
+      std::string::npos)
       << as_nobody.output;
   const Output as_root = mirror(story, serving.endpoints(), "--user root:pw");
   EXPECT_EQ(as_root.status, 0) << as_root.output;

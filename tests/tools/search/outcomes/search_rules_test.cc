@@ -264,6 +264,8 @@ TEST(Plan, OutlastsEveryTtlAndTimeout) {
   for (const auto& [script, durations] : rows)
     EXPECT_EQ(outlasting_durations(played(script)), durations) << script;
   EXPECT_THAT(outlasting_durations(played("cluster 1; settle; lock m")),
+              ::testing::Contains(seconds(13)));
+  EXPECT_THAT(outlasting_durations(played("cluster 1; settle; lock m --ttl=60")),
               ::testing::Contains(seconds(63)));
 }
 

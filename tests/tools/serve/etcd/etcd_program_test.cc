@@ -126,10 +126,10 @@ TEST(ProgramEtcd, StartsFreshInADataDirLeftByAFailedStart) {
 }
 
 TEST(ProgramServe, LeavesAValidRecordingAfterSigkillOrSighup) {
-  const TempDirectory folder;
-  std::filesystem::create_directories(folder.path());
-  const std::string file = folder.path() + "/run.orrery";
   for (const int signal : {SIGKILL, SIGHUP}) {
+    const TempDirectory folder;
+    std::filesystem::create_directories(folder.path());
+    const std::string file = folder.path() + "/run.orrery";
     testing::Serving serving("--members 1 --listen-client-port 0", file);
     const Output put = shell("curl -s --noproxy '*' -d '{\"key\":\"YQ==\"}' http://" +
                              serving.endpoints() + "/v3/kv/put");
@@ -425,7 +425,8 @@ TEST(ProgramEtcd, ADefragmentationFailsOnAFullDiskAndTheMemberKeepsServing) {
   const auto put = [&](const char* key, std::size_t size) {
     return post("kv/put", text(R"({{"key":"{}","value":"{}"}})", key, std::string(size, 'x')));
   };
-  for (const char* key : {"YQ==", "Yg=="}) ASSERT_TRUE(put(key, 1'200'000).starts_with("200 "));
+  // A commit copies the last leaf. With small values that copy fits, however the puts fall into batches.
+  for (int i = 0; i < 60; ++i) ASSERT_TRUE(put("YQ==", 40'000).starts_with("200 "));
 
   const std::string refused = post("maintenance/defragment", "{}");
 

@@ -109,7 +109,8 @@ class Search(unittest.TestCase):
         self.assertEqual(one.stdout, three.stdout)
 
     def test_each_mechanism_gets_a_script_and_the_old_keys_describe_the_first(self):
-        found = json.loads(fuzz(PUT, "--goal", "failed-write", "--json", "--save", FOLDER.name).stdout.splitlines()[0])
+        with tempfile.TemporaryDirectory() as empty:
+            found = json.loads(fuzz(PUT, "--goal", "failed-write", "--json", "--save", empty).stdout.splitlines()[0])
         names = [Path(one["file"]).name for one in found["finds"]]
         self.assertEqual(names, [f"report-found{suffix}.crank" for suffix in ("", "-b", "-c", "-d")])
         self.assertEqual((found["script"], found["file"]), (found["finds"][0]["script"], found["finds"][0]["file"]))

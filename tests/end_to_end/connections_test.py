@@ -1,5 +1,7 @@
 """Holds the simulated network to what the kernel does with connections whose packets are dropped."""
 
+import re
+
 import pytest
 
 CLUSTER = ("cluster 3 --as v3.6.4 --exact", "settle election", "move-leader n3", "run 1s")
@@ -18,8 +20,13 @@ def test_a_paused_member_still_acknowledges_so_only_a_ping_times_out(console):
 
 
 def test_a_connection_that_the_client_has_closed_delivers_nothing(console):
-    lost = ("cut c1<->n1 --silent", "run 9s", "expect messages(c1->n1) == 1")
-    console(*CLUSTER, *RENEWER, *lost, "run 3s", "expect messages(c1->n1) == 0")
+    def in_flight(time):
+        output = console(*CLUSTER, *RENEWER, "cut c1<->n1 --silent", f"run {time}", "show network")
+        return re.findall(r"message c1->n1 \S+ (.*) \d+", output)
+
+    assert in_flight("9s") == ["lease keep-alive request, call"]
+    # After a heal, the member learns only that the stream has ended.
+    assert in_flight("12s") == ["end of call"]
 
 
 @pytest.mark.parametrize(("idle", "is_renewed"), [("12s", True), ("1s", False)])

@@ -29,7 +29,7 @@ def play(request, orrery, console, tmp_path):
     ],
 )
 def test_a_patch_number_means_that_release(play, flags, is_granted):
-    assert ("granted" in play(f"cluster 1 {flags}", *LOGIN, "lease grant 10")) == is_granted
+    assert ("granted with TTL" in play(f"cluster 1 {flags}", *LOGIN, "lease grant 10")) == is_granted
 
 
 def test_the_fuzzer_simulates_the_named_release(orrery):
@@ -109,6 +109,7 @@ def test_an_old_run_keeps_its_meaning_when_it_is_edited_or_becomes_a_script(cons
 def test_an_old_record_keeps_its_points_in_a_lab_whose_lines_mean_something_else_now(orrery, tmp_path):
     part = ["cluster 1", "settle", "lock m --name=a", "cancel a --kill", "run 20s", "expect n1.keys == 1"]
     part += ["task Write a key.", "put k 1", 'goal n1.exists("k")', ""]
-    (tmp_path / "mine.crank").write_text("\n".join([*part, "# Part 2", *part]))
+    (tmp_path / "mine").mkdir()
+    (tmp_path / "mine/scenario.crank").write_text("\n".join([*part, "# Part 2", *part]))
     (tmp_path / "old.record").write_text("# Lab: mine\n\n# Part 1\n# Worlds:\n# Release: 0.4.5\nput k 2\n")
-    assert "Part 1: 1 of 1" in orrery("grade", "mine.crank", "old.record", status=1)
+    assert "Part 1: 1 of 1" in orrery("grade", "mine", "old.record", status=1)

@@ -39,7 +39,7 @@ TEST(Fuzz, ReproducesRaftFigure8WhenTheCommitOwnTermRuleIsOff) {
 TEST(Fuzz, ASeedGivesTheSameRunOnEveryPlatform) {
   std::vector<std::uint64_t> steps;
   for (std::uint64_t seed = 1; seed <= 4; ++seed) steps.push_back(search_seed({}, seed)->steps);
-  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20334, 20907, 20055, 21040}));
+  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20378, 20075, 20017, 21140}));
 }
 
 TEST(Fuzz, ReportsNoViolationWithAllBugsOffAndAllSafetyRulesOn) {

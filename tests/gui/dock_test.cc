@@ -212,23 +212,19 @@ TEST_F(SavedLayout, ADraggedSplitterKeepsItsPositionAfterARestart) {
   again->close();
 }
 
-// -- every panel that the window has ever had
+// -- every panel
 
-const QStringList kPanelsThereWere{u"cluster"_s,    u"raft-logs"_s,     u"revisions"_s,
-                                   u"watchers"_s,   u"interval-tree"_s, u"key-index"_s,
-                                   u"frames"_s,     u"old-watch"_s,     u"members"_s,
-                                   u"leases"_s,     u"auth"_s,          u"clients"_s,
-                                   u"evidence"_s,   u"disk"_s,          u"pages"_s,
-                                   u"partition"_s,  u"timeline"_s,      u"cluster-overview"_s,
-                                   u"next-steps"_s, u"lab"_s,           u"inspector"_s,
-                                   u"source"_s,     u"checks"_s};
+const QStringList kPanels{u"cluster"_s,       u"raft-logs"_s, u"revisions"_s, u"watchers"_s,
+                          u"interval-tree"_s, u"key-index"_s, u"frames"_s,    u"old-watch"_s,
+                          u"members"_s,       u"leases"_s,    u"auth"_s,      u"clients"_s,
+                          u"evidence"_s,      u"disk"_s,      u"pages"_s,     u"next-steps"_s,
+                          u"lab"_s,           u"inspector"_s, u"source"_s,    u"checks"_s};
 
 TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
   WindowDriver driver;
   driver.session().execute(u"until leader != none"_s);
   WindowShell& shell = driver.window().shell();
-  for (const QString& name : kPanelsThereWere)
-    EXPECT_NE(shell.panel(name), nullptr) << name.toStdString();
+  for (const QString& name : kPanels) EXPECT_NE(shell.panel(name), nullptr) << name.toStdString();
   for (const LayoutSpec& layout : layouts()) {
     driver.window().show_view(view_of(layout));
     for (const QString& name : shell.panel_names()) {

@@ -92,9 +92,11 @@ bool choose_client(SelectedItem& out, std::uint32_t no) {
   out.names.emplace_back("{c}", to_text(address));
   const std::uint32_t via = talks_to(*client);
   if (via != 0) set_ends(out, address, server::member_address(via));
-  out.waits = !client->open_calls().empty();
-  if (out.waits) {
-    out.names.emplace_back("{call}", std::to_string(client->open_calls().begin()->first));
+  for (const auto& [number, open] : client->open_calls()) {
+    if (!client->calls().find(number)->has_deadline) continue;
+    out.waits = true;
+    out.names.emplace_back("{call}", std::to_string(number));
+    break;
   }
   return true;
 }

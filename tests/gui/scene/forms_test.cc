@@ -64,7 +64,8 @@ class Forms : public testing::Test {
 
 TEST_F(Forms, EveryFormRunsWithItsDefaults) {
   for (const std::string_view id : form_ids()) {
-    EXPECT_EQ(submit(id).find("Error"), std::string::npos) << id;
+    const std::string output = submit(id);
+    EXPECT_EQ(output.find("Error"), std::string::npos) << id << ": " << output;
   }
 }
 

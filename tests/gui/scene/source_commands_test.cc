@@ -146,7 +146,7 @@ TEST(LineBreakpoint, AnInvalidFileLineOrMemberIsRejectedWithASpecificError) {
   TestConsole console;
   EXPECT_TRUE(has(console.error("break replicaton.cc:19"), "the nearest name is replication.cc"));
   EXPECT_TRUE(has(console.error("break membership.cc:19"),
-                  "raft/membership.cc or server/membership/membership.cc"));
+                  "raft/membership.cc or membership/membership.cc"));
   for (const char* line : {"0", "9999", "x", "", "99999999999999999999"}) {
     EXPECT_TRUE(
         has(console.error(text("break replication.cc:{}", line)), "expected a number from 1 to"));

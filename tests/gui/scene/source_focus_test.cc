@@ -50,7 +50,7 @@ std::string expected_for_raft(const raftpb::Message& message, const raft::Raft& 
 
 std::string expected_for_delivery(const sim::World& before, const sim::MessageId& id) {
   if (id.to.kind == server::Address::Kind::Client)
-    return "Client::on on_call_answer on_connection_reset";
+    return "Client::on on_call_answer receive_response on_connection_reset";
   if (!before.member(id.to.no).up()) return "World::act";
   const server::Payload& payload = before.network().find(id)->payload;
   if (const auto* message = get_if<raftpb::Message>(&payload)) {

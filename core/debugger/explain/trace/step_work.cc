@@ -39,7 +39,7 @@ bool is_handler(const probes::RecordedCall& call, bool is_called_by_case) {
 
 // The main function of a goroutine, such as raft_loop or write_call, has the work of its phases in its own cases.
 bool is_main_function(std::string_view name, std::string_view caller) {
-  if (caller == "run_lane") return name.ends_with("_loop");
+  if (caller == "run_lane") return name.ends_with("_loop") && name != "tick_loop";
   if (caller == "run_handler") return name.ends_with("_call");
   return name == "save_leader_snapshot" || name == "snapshots_between_jobs";
 }

@@ -176,7 +176,8 @@ TEST(Why, ExplainsThatAMessageIsNotDeliveredBecauseItsLinkIsCut) {
   for (const auto& [id, channel] : world.network().channels()) {
     if (!channel.queue.empty()) busy = id;
   }
-  ASSERT_TRUE(world.perform(Cut{busy.from, busy.to}));
+  // A plain cut would lose the message.
+  ASSERT_TRUE(world.perform(Cut{.from = busy.from, .to = busy.to, .is_silent = true}));
 
   const Deliver deliver{{busy.from, busy.to, busy.channel, world.network().front(busy)->number}};
   const Records why = world.explain(deliver).guards;

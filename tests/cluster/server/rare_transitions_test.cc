@@ -174,6 +174,8 @@ TEST_F(RareTransitions, AMemberThatHasBecomeTheLeaderServesWhatItWasAboutToForwa
   request.id = grant(world_, 60);
   const auto query = hold_call_at(Phase::Forward, rpc::LeaseRequest(request), follower_);
   hand_over_leadership();
+  run_for(world_,
+          seconds(1));  // a call that has had no leader looks again after an election timeout
   EXPECT_EQ(next_phase(query), Phase::Serve);
   EXPECT_EQ(held_answer(), "ok");
 
@@ -181,6 +183,7 @@ TEST_F(RareTransitions, AMemberThatHasBecomeTheLeaderServesWhatItWasAboutToForwa
   const auto promotion = hold_call_at(
       Phase::Forward, rpc::ClusterRequest(rpc::MemberPromoteRequest{NodeId(9)}), follower_);
   hand_over_leadership();
+  run_for(world_, seconds(1));
   EXPECT_EQ(next_phase(promotion), Phase::Admit);
   EXPECT_EQ(held_answer(), wire_text(Errc::MemberNotFound));
 }

@@ -86,6 +86,7 @@ TEST(Behavior, AMinorVersionWithoutAPatchNumberBehavesLikeOneSpecificPatchReleas
     without_bugs.changes.remove(Change::UpdateAcceptsAnyUrl);
     without_bugs.changes.remove(Change::TokenNamesEarlierEntry);
     without_bugs.changes.add(Change::ClientResumesAfterProgress);
+    without_bugs.changes.add(Change::DeposedLeaderWithholdsTtl);
     EXPECT_EQ(resolve_behavior(named(line), {}), without_bugs) << line;
   }
   EXPECT_NE(resolve_behavior(named("v3.6"), {}), resolve_behavior(named("v3.6.4"), {}));

@@ -60,7 +60,7 @@ TEST(Client, AWatchsLoginWaitsForAConnection) {
   EXPECT_EQ(fixture.word(), "waiting");
 }
 
-TEST(Client, TheFirstLoginHasTwoSecondsAndTheRequestFiveMore) {
+TEST(Client, TheFirstLoginHasTwoSecondsWhichCountTowardTheRequestsFive) {
   ClientFixture fixture;
   sim::Submit one = put("a", "1");
   get<BeginCall>(one.command).login = {.name = "u", .password = "p"};
@@ -71,7 +71,7 @@ TEST(Client, TheFirstLoginHasTwoSecondsAndTheRequestFiveMore) {
   const rpc::AuthResponse token = rpc::AuthenticateResponse{{}, "token"};
   fixture.from_member(1, CallAnswer{.call = 1, .error = {}, .response = token});
 
-  EXPECT_EQ(fixture.call().deadline, fixture.now + seconds(5).value());
+  EXPECT_EQ(fixture.call().deadline, fixture.now + seconds(4).value());
 }
 
 TEST(Client, AWatchWhoseLoginIsNeverAnsweredLogsInAgain) {

@@ -71,10 +71,12 @@ TEST(Lock, WaitersAcquireTheLockOneAtATimeInCreationOrder) {
   EXPECT_FALSE(console.watches(2)) << "nobody is before it any more";
   console.run("cancel b\nuntil holds(c) within 5s\ncancel c\nsettle");
   EXPECT_EQ(console.run("get m --prefix --keys-only"), "");
-  EXPECT_EQ(console.run("lease list"), "found 0 leases\n");
+  EXPECT_TRUE(console.run("lease list").starts_with("found 3 leases\n"))
+      << "they are left to expire";
+  EXPECT_EQ(console.run("run 11s\nlease list"), "found 0 leases\n");
 }
 
-// Its lease ends too, and with it the key; but who waits need not wait for that.
+// Its lease expires later, and would take the key with it; but who waits need not wait for that.
 TEST(Lock, IsReleasedByDeletingItsKey) {
   ClusterConsole console;
   console.run("as c1: lock m --name a");
@@ -112,12 +114,15 @@ TEST(Lock, APausedHolderLosesTheLockAndSeesSessionExpiredWhenResumed) {
   EXPECT_EQ(console.program("a").status, 1);
 }
 
-TEST(Lock, AWaiterThatLosesItsSessionStopsWatching) {
+TEST(Lock, AWaiterNoticesItsLostSessionAtItsTurnAndStopsWatching) {
   ClusterConsole console;
   console.run("as c1: lock m --ttl=60 --name a\nas c2: lock m --ttl=2 --name b --endpoints=n1");
   ASSERT_EQ(console.run("run 1s\nprint n1.watchers"), "1\n");
 
   console.run("lease revoke L2\nrun 3s");
+  EXPECT_FALSE(console.program("b").over);
+
+  EXPECT_EQ(console.run("cancel a\nrun 1s"), "Error: mutex: session is expired\n");
   ASSERT_TRUE(console.program("b").over);
   EXPECT_EQ(console.run("print n1.watchers"), "0\n");
 }

@@ -118,7 +118,7 @@ TEST(Interpreter, InspectionCommandsAreNotRecordedInTheTimeline) {
 
   console.run(
       "show\nshow n1 raft\nshow n2 log\nshow n1 lanes\nshow network\nnext\nenabled --why-not\n"
-      "why\nhistory 3\ndiff 2\nprint leader\nexpect leader != none\nclaims\nhelp put");
+      "why\nhistory 3\ndiff 2\nprint leader\nexpect leader != none\ninvariants\nhelp put");
 
   EXPECT_EQ(console.interpreter.timeline().branches()[0].commands.size(), marks);
 }

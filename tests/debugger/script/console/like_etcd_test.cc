@@ -136,7 +136,8 @@ TEST(RemovedMember, StopsWithoutAPanic) {
 TEST(RequireLeader, EndsTheWatchThreeElectionTimeoutsAfterTheLeaderIsLost) {
   TestConsole console = elected();
   console.run(
-      "etcdctl watch a --via=n1\nwatch a --via=n1\netcdctl watch a --via=n2\npartition n1\n"
+      "etcdctl watch a --via=n1\nwatch a --via=n1 --require-leader=false\n"
+      "etcdctl watch a --via=n2\npartition n1\n"
       "until n1.lead == none within 3s\nrun 2500ms\nexpect not w1.canceled");
 
   EXPECT_TRUE(has(console.run("run 1s"), "watch was canceled (etcdserver: no leader)"));

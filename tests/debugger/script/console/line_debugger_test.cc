@@ -262,7 +262,7 @@ TEST(LineDebugger, ABreakpointSavedInTheFunctionOfAPhaseMovesToItsCaseWithAWarni
   expect_moved("append+6#00000000 raft_lane.cc:129 true",
                place_with("raft_lane.cc", "if (!lane.leader)"));
   expect_moved("propose+0#00000000 handler_lane.cc:97",
-               place_with("write_call.cc", ">= handler.deadline"));
+               place_with("write_call.cc", "if (!propose(context"));
 }
 
 TEST(LineDebugger, EveryFileOfTheMemberCanBeOpenedByItsShortName) {

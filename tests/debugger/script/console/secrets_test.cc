@@ -103,7 +103,9 @@ TEST(Secrets, HashingAPasswordTwiceChangesNothing) {
   ASSERT_TRUE(twice);
   EXPECT_EQ(*once, *twice);
   const std::string user = get<PlainCommand>(*once).arguments.text("--user");
-  EXPECT_TRUE(auth::is_hash(user.substr(user.find(':') + 1)));
+  constexpr std::string_view kStart = "alice:bcrypt:";
+  ASSERT_TRUE(user.starts_with(kStart)) << user;
+  EXPECT_TRUE(auth::is_hash(user.substr(kStart.size())));
 }
 
 TEST(Secrets, APasswordOverBcryptsLimitOf72BytesIsAnError) {

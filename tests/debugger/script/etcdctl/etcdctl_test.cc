@@ -223,13 +223,13 @@ TEST(Etcdctl, PrintsTxn) {
       printed("txn -w json if then", txn_response()),
       "{" + std::string(kHeader) +
           R"(32,"raft_term":2},"succeeded":true,"responses":[)"
-          R"({"Response":{"ResponsePut":{"header":{"revision":32},"prev_kv":{"key":"dw==",)"
+          R"({"Response":{"response_put":{"header":{"revision":32},"prev_kv":{"key":"dw==",)"
           R"("create_revision":22,"mod_revision":30,"version":3,"value":"NA=="}}}},)"
-          R"({"Response":{"ResponseRange":{"header":{"revision":32},"kvs":[{"key":"dw==",)"
+          R"({"Response":{"response_range":{"header":{"revision":32},"kvs":[{"key":"dw==",)"
           R"("create_revision":22,"mod_revision":32,"version":4,"value":"NQ=="}],"count":1}}},)"
-          R"({"Response":{"ResponseDeleteRange":{"header":{"revision":32},"deleted":1,)"
+          R"({"Response":{"response_delete_range":{"header":{"revision":32},"deleted":1,)"
           R"("prev_kvs":[{"key":"aDM=","create_revision":31,"mod_revision":31,"version":1,)"
-          R"("value":"eA=="}]}}},{"Response":{"ResponseDeleteRange":{"header":{"revision":32}}}}]})"
+          R"("value":"eA=="}]}}},{"Response":{"response_delete_range":{"header":{"revision":32}}}}]})"
           "\n");
   rpc::TxnResponse failed;
   failed.header = header(18);

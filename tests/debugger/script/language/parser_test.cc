@@ -168,7 +168,7 @@ TEST(Parser, FlagsMeanTheSameBeforeAndAfterTheCommand) {
 
 TEST(Parser, TheLockAndAgentCommandsKeepTheValuesOfTheirFlags) {
   EXPECT_EQ(to_text(typed("lock door --ttl=5")), "lock door --ttl=5");
-  EXPECT_EQ(to_text(typed("lock door --ttl=60")), "lock door");
+  EXPECT_EQ(to_text(typed("lock door --ttl=60")), "lock door --ttl=60");
   for (const char* fault :
        {"--no-revision", "--no-resume", "--no-relist", "--no-retry", "--no-deadline"}) {
     const auto work =

@@ -100,30 +100,31 @@ std::string with_caller(std::string line, const Begin& begin) {
 }
 
 std::string command_of(const client::ClientCommand& command) {
-  return visit(Overloaded{
-                   [](const client::BeginCall& call) {
-                     return with_caller(RequestSpeller()(call.request), call);
-                   },
-                   [](const client::BeginWatch& one) {
-                     return with_caller(text("watch {} --rev={} --name={}", one.request.key.view(),
-                                             one.request.start_revision, one.name),
-                                        one);
-                   },
-                   [](const client::BeginProgram& one) {
-                     const auto& hold = get<client::LockHold>(one.work);
-                     return with_caller(
-                         text("lock {} --ttl={} --name={}", hold.name.view(), hold.ttl, one.name),
-                         one);
-                   },
-                   [](const client::CancelWatch& one) { return "cancel " + one.name; },
-                   [](const client::PauseWatch& one) {
-                     return (one.paused ? "pause " : "resume ") + one.name;
-                   },
-                   [](const auto& /*other*/) {
-                     return std::string("a command that failed_run.cc cannot spell");
-                   },
-               },
-               command);
+  return visit(
+      Overloaded{
+          [](const client::BeginCall& call) {
+            return with_caller(RequestSpeller()(call.request), call);
+          },
+          [](const client::BeginWatch& one) {
+            return with_caller(
+                text("watch {} --rev={} --name={} --require-leader={}", one.request.key.view(),
+                     one.request.start_revision, one.name, one.needs_leader),
+                one);
+          },
+          [](const client::BeginProgram& one) {
+            const auto& hold = get<client::LockHold>(one.work);
+            return with_caller(
+                text("lock {} --ttl={} --name={}", hold.name.view(), hold.ttl, one.name), one);
+          },
+          [](const client::CancelWatch& one) { return "cancel " + one.name; },
+          [](const client::PauseWatch& one) {
+            return (one.paused ? "pause " : "resume ") + one.name;
+          },
+          [](const auto& /*other*/) {
+            return std::string("a command that failed_run.cc cannot spell");
+          },
+      },
+      command);
 }
 
 }  // namespace

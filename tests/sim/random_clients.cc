@@ -26,6 +26,21 @@ rpc::TxnRequest append(const Blob& key, std::int64_t read_at, const std::string&
   return txn;
 }
 
+// The requests are those that the console would make of the same lines, so that a failing run can be saved.
+constexpr client::PrintStyle kEtcdctl{.as_etcdctl = true, .version = client::EtcdctlVersion::V3_6};
+
+void follow_etcdctl(client::BeginCall& call) {
+  const auto* cluster = get_if<rpc::ClusterRequest>(&call.request);
+  const bool moves_leader = holds_alternative<rpc::MaintenanceRequest>(call.request);
+  if (moves_leader || holds_alternative<rpc::TxnRequest>(call.request) ||
+      get_if<rpc::LeaseKeepAliveRequest>(get_if<rpc::LeaseRequest>(&call.request)) != nullptr ||
+      (cluster != nullptr && !holds_alternative<rpc::MemberRemoveRequest>(*cluster)))
+    call.style = kEtcdctl;
+  if (!moves_leader) return;
+  call.plan.finds_leader = true;
+  call.endpoints = {call.via};
+}
+
 }  // namespace
 
 // With auth, most clients are root, some are a user with one permission, and some are anonymous.
@@ -42,6 +57,7 @@ void RandomRun::ask(const char* line, rpc::Request request) {
   begin.via = some_member();
   begin.request = std::move(request);
   begin.login = some_login();
+  follow_etcdctl(begin);
   attempt(Submit{static_cast<std::uint32_t>(pick(kClients) + 1), begin});
 }
 
@@ -147,6 +163,7 @@ void RandomRun::use_locks() {
   hold.ttl = static_cast<std::int64_t>(pick(3) + 2);
   client::BeginProgram begin{.line = "lock mutex", .name = text("lock{}", ++locks_), .work = hold};
   begin.login = some_login();
+  begin.style = kEtcdctl;
   attempt(Submit{client, begin});
 }
 

@@ -66,6 +66,7 @@ TEST_F(Forms, EveryFormRunsWithItsDefaults) {
   for (const std::string_view id : form_ids()) {
     const std::string output = submit(id);
     EXPECT_EQ(output.find("Error"), std::string::npos) << id << ": " << output;
+    if (id == "members") run("member remove n4");  // a learner refuses the maintenance calls
   }
 }
 

@@ -6,7 +6,7 @@ add_library(orrery_gui STATIC
   qt/paint/painter.cc qt/paint/picture_raster.cc qt/paint/sprite_cache.cc qt/paint/text_layout_cache.cc qt/paint/svg_device.cc
   qt/paint/theme.cc qt/paint/missing_glyphs.cc
   qt/session/autosave.cc qt/session/open_lab.cc qt/session/player.cc qt/session/session.cc qt/session/world_server.cc
-  qt/session/input_queue.cc qt/input_during_work.cc qt/panels/checks_progress.cc
+  qt/session/input_queue.cc qt/panels/checks_progress.cc
   qt/panels/accessible_picture.cc qt/panels/checks_model.cc qt/panels/checks_panel.cc
   qt/panels/choice_menu.cc qt/panels/console_panel.cc qt/panels/debugger_panels.cc qt/panels/refresh_coalescer.cc
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc
@@ -30,10 +30,12 @@ add_library(orrery_gui STATIC
   qt/shell/timeline_bar.cc qt/shell/tool_bar.cc qt/shell/armed_crash_bar.cc qt/shell/focus_frame.cc qt/shell/shell_previews.cc
   qt/dock/dock_area.cc qt/dock/dock_layout.cc
   qt/dock/dock_geometry.cc qt/dock/dock_layout_json.cc qt/dock/panel_stack.cc
-  qt/book_links.cc qt/command_line.cc qt/commands.cc qt/files.cc qt/key_help.cc qt/keyboard_shortcuts.cc
-  qt/last_scenario.cc qt/progress.cc qt/main_window.cc
-  qt/notices.cc qt/open_dialog.cc qt/open_runs.cc
-  qt/saved_settings.cc qt/render.cc qt/run_commands.cc qt/classroom_client.cc)
+  qt/window/appearance.cc qt/window/exports.cc qt/window/input_during_work.cc qt/window/key_router.cc
+  qt/window/lab_follower.cc qt/window/open_runs.cc qt/window/opener.cc qt/window/page_links.cc qt/window/page_stack.cc
+  qt/window/recent_work.cc qt/window/run_controls.cc qt/window/saved_settings.cc qt/window/session_notices.cc
+  qt/window/window_view.cc qt/window/menus.cc qt/window/edit_menu.cc qt/window/file_menu.cc qt/window/help_menu.cc
+  qt/window/run_menu.cc qt/window/view_menu.cc
+  qt/command_line.cc qt/last_scenario.cc qt/main_window.cc qt/open_dialog.cc qt/render.cc qt/classroom_client.cc)
 file(READ ${PROJECT_SOURCE_DIR}/docs/figures/start.figure start_figure)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/figures/start.figure classroom/page/orrery.svg)
 configure_file(qt/start_page/start_figure_source.h.in ${PROJECT_BINARY_DIR}/generated/start_figure_source.h @ONLY)
@@ -47,7 +49,8 @@ qt6_wrap_cpp(meta_objects
   qt/reports/history_page.h qt/session/player.h qt/session/session.h
   qt/session/world_server.h qt/shell/headline.h qt/shell/search_box.h qt/shell/shell.h qt/shell/timeline_bar.h
   qt/shell/tool_bar.h qt/start_page/bug_gallery.h qt/start_page/figure_pane.h qt/start_page/lab_grid.h
-  qt/start_page/start_figure.h qt/start_page/start_page.h qt/start_page/story_page.h qt/start_page/book_page.h)
+  qt/start_page/start_figure.h qt/start_page/start_page.h qt/start_page/story_page.h qt/start_page/book_page.h
+  qt/window/appearance.h qt/window/page_stack.h)
 target_sources(orrery_gui PRIVATE ${meta_objects})
 orrery_generate_early(orrery_gui ${meta_objects})
 orrery_unity(orrery_gui)

@@ -178,10 +178,8 @@ int open_classroom_client(const QCommandLineParser& parser) {
 void override_saved_settings(MainWindow& window, const QCommandLineParser& parser,
                              const RenderOrder& order) {
   if (parser.isSet(u"size"_s)) window.resize(order.size);
-  if (parser.isSet(u"theme"_s) || parser.isSet(u"text"_s)) {
-    window.set_theme(Theme(parser.isSet(u"theme"_s) ? order.mode : window.theme().mode(),
-                           parser.isSet(u"text"_s) ? order.scale : window.theme().scale()));
-  }
+  if (parser.isSet(u"theme"_s)) window.appearance().choose_mode(order.mode);
+  if (parser.isSet(u"text"_s)) window.appearance().set_text_percent(order.scale);
 }
 
 // Null unless the word is a bug's issue or its whole name. A file of that name comes first.
@@ -207,7 +205,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
   const std::string word = given.size() == 1 ? given.front().toStdString() : "";
   if (const server::BugRow* bug = parser.optionNames().isEmpty() ? bug_named_by(word) : nullptr) {
-    window.open_bug(bug_catalog::entry_of(*bug));
+    window.opener().open_bug(bug_catalog::entry_of(*bug));
   } else {
     // A path on the command line that cannot be opened is a fatal error.
     if (!given.isEmpty() && !window.open(given)) return complain(window.notices().text());
@@ -217,10 +215,10 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   if (const QString build = qEnvironmentVariable("ORRERY_LAST_SCENARIO"); !build.isEmpty())
     keep_last_scenario(window, session, build, script::is_core_changed());
   const QString home = q(platform::data_home());
-  if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
+  if (!home.isEmpty()) window.runs().autosave_in(home + u"/orrery/open"_s);
   if (order.stop && *order.stop > 0) session.lab_player().begin_part(*order.stop - 1);
   if (order.view) window.show_view(*order.view);
-  window.ask_before_losing();
+  window.runs().ask_before_losing();
   window.show();
   // A lab opens its own layout once it is visible, and an explicit option overrides that.
   QCoreApplication::sendPostedEvents();

@@ -142,7 +142,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     return {};
   }
   if (order.panel.isEmpty()) {
-    window.report_findings();
+    window.opener().report_findings();
     show(window, order);
     // A student's failure opens Why? by itself.
     if (order.why || session.explainer().has_work()) answer_why(session, order.why.value_or(0));

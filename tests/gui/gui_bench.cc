@@ -466,9 +466,9 @@ void open_a_run(Person& person) {
 
 // As the menu does it: the dialog asks for the file.
 void write_a_file(Person& person, const char* entry, const char* file) {
-  for (const WindowCommand& one : person.window().commands()) {
-    if (one.label != QString::fromUtf8(entry)) continue;
-    one.act();
+  for (QAction* one : person.window().menus().commands()) {
+    if (plain_label(one) != QString::fromUtf8(entry)) continue;
+    one->trigger();
     person.wait(50);
     person.type(QString::fromUtf8(file));
     return;

@@ -87,11 +87,12 @@ class WindowDriver {
 
   // Runs the menu item that begins with these words.
   void run_menu_item(const QString& text) {
-    const auto& all = window_->commands();
+    const auto& all = window_->menus().commands();
     const auto found = std::ranges::find_if(
-        all, [&](const WindowCommand& one) { return one.label.startsWith(text); });
+        all, [&](const QAction* one) { return plain_label(one).startsWith(text); });
     ASSERT_NE(found, all.end()) << text.toStdString();
-    found->act();
+    window_->menus().refresh();
+    (*found)->trigger();
     end_act();
   }
 

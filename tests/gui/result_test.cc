@@ -90,7 +90,7 @@ TEST_F(LabPoints, TheResultPageShowsTheSameGradeAsTheCommandLine) {
   play_badly();
   driver().press(Qt::Key_R, Qt::ControlModifier);
   ASSERT_EQ(driver().window().view(), WindowView::Result);
-  ResultPage& page = driver().window().result();
+  ResultPage& page = driver().window().pages().result();
   const course::Grade grade = grade_by_terminal();
   ASSERT_EQ(page.parts().size(), 3U);
   EXPECT_EQ(page.headline(), u"%1 of %2 points"_s.arg(grade.points()).arg(grade.max_points()));
@@ -109,7 +109,7 @@ TEST_F(LabPoints, ClickingALostPointJumpsToTheStepWhereItWasLost) {
   const course::Grade grade = grade_by_terminal();
   const course::LostPoint& lost = grade.parts[2].lost.front();
   ASSERT_GT(lost.step, 0U) << lost.why;
-  driver().click(driver().window().result().parts()[2]->ways().front());
+  driver().click(driver().window().pages().result().parts()[2]->ways().front());
   EXPECT_EQ(driver().window().view(), WindowView::Overview);
   EXPECT_EQ(driver().session().position(), lost.step);
   EXPECT_TRUE(driver().world().member(2).up()) << "there it can be seen";
@@ -128,7 +128,7 @@ TEST_F(LabPoints, TheResultPageOpensWhenTheLabEndsAndCanBeSavedAsHtml) {
   EXPECT_EQ(driver().window().view(), WindowView::Result);
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"mine.html"_s);
-  ASSERT_TRUE(driver().window().result().save_to(file));
+  ASSERT_TRUE(driver().window().pages().result().save_to(file));
   QFile page(file);
   ASSERT_TRUE(page.open(QIODevice::ReadOnly));
   EXPECT_TRUE(QString::fromUtf8(page.readAll()).contains(u"Lab 77"_s));
@@ -154,7 +154,7 @@ TEST_F(LabPoints, ARetryVisitsOnlyPartsWithMissingPointsAndKeepsEarnedPoints) {
   const course::Grade before = grade_by_terminal();
   EXPECT_EQ(before.points() + 1, before.max_points());
 
-  driver().click(driver().window().result().again());
+  driver().click(driver().window().pages().result().again());
   EXPECT_EQ(lab().part(), 1U);
   go_to_task(2);  // wrong this time, and it was right before
   put(u"c 3"_s);
@@ -209,7 +209,7 @@ TEST_F(LabPoints, ReasonsForLostPointsRenderBackticksAsCode) {
   go_to_task(1);
   driver().press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
   driver().press(Qt::Key_R, Qt::ControlModifier);
-  ResultPage& page = driver().window().result();
+  ResultPage& page = driver().window().pages().result();
   EXPECT_TRUE(page.parts().front()->reasons().join(u' ').contains(u"`show me`"_s));
   for (const QLabel* one : page.findChildren<QLabel*>()) {
     EXPECT_FALSE(one->text().contains(u'`')) << one->text().toStdString();

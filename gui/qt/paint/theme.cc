@@ -9,6 +9,7 @@
 #include <QPainter>
 #include <QProxyStyle>
 #include <QStringList>
+#include <QStyleHints>
 #include <QStyleOption>
 
 #include "gui/qt/paint/font_measurer.h"
@@ -108,7 +109,19 @@ QPalette Theme::palette() const {
   return out;
 }
 
+// Before Qt 6.5, only the palette tells, and only until apply_theme() replaces it.
+Theme::Mode system_mode() {
+#if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
+  const bool is_dark = QGuiApplication::styleHints()->colorScheme() == Qt::ColorScheme::Dark;
+#else
+  static const bool is_dark = QApplication::palette().window().color().lightness() <
+                              QApplication::palette().windowText().color().lightness();
+#endif
+  return is_dark ? Theme::Mode::Dark : Theme::Mode::Light;
+}
+
 void apply_theme(const Theme& theme) {
+  (void)system_mode();  // while the palette is still the desktop's
   QApplication::setStyle(new OutlinedFusion);
   QApplication::setPalette(theme.palette());
   QApplication::setFont(theme.font(Face::Normal));

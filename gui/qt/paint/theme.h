@@ -32,6 +32,9 @@ class Theme {
   int scale_;  // percent of the text size, 80 to 200
 };
 
+// The desktop's light or dark mode. It is light if Qt cannot tell.
+Theme::Mode system_mode();
+
 // Applies the Fusion style, the palette and the font to the whole application.
 void apply_theme(const Theme& theme);
 

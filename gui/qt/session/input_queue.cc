@@ -100,6 +100,11 @@ void InputQueue::cancel() {
   Q_EMIT session_->input_changed();
 }
 
+void InputQueue::stop_work() {
+  session_->stop();
+  cancel();
+}
+
 void InputQueue::add(Input input) {
   waiting_.push_back(std::move(input));
   schedule();

@@ -30,6 +30,8 @@ class InputQueue {
   QStringList labels() const;
   // Discards what waits, and lists it in the console.
   void cancel();
+  // Stops the running work too, since what waits was meant to follow the whole of it.
+  void stop_work();
 
  private:
   struct Input {

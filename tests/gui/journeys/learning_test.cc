@@ -35,7 +35,7 @@ std::string struck_code_in_sight(const FigureBoard& board) {
 
 TEST_F(Journey, ASwitchStrikesALineOutAndTheDebuggerReturnsToTheSameParagraph) {
   press("Read the book");
-  const BookPage& book = window().book();
+  const BookPage& book = window().pages().book();
   scroll_to(*book.figures().at(2), book);
   click(book.figures().at(2)->steps().back());
   EXPECT_THAT(labels(), HasSubstr(book.figures().at(2)->figure().caption()));
@@ -64,8 +64,8 @@ TEST_F(Journey, ASwitchStrikesALineOutAndTheDebuggerReturnsToTheSameParagraph) {
 TEST_F(Journey, ASwitchThatIsFlippedBeforeAnyStepShowsWhatItChanges) {
   press("Read the book");
   press("Contents");
-  press_link(u"02-elections.md"_s, window().book());
-  scroll_to(*window().book().figures().at(1), window().book());
+  press_link(u"02-elections.md"_s, window().pages().book());
+  scroll_to(*window().pages().book().figures().at(1), window().pages().book());
   press("One vote per term");
   EXPECT_THAT(labels(), HasSubstr("two leaders"));
 }
@@ -87,7 +87,7 @@ class UrlRecorder : public QTextBrowser {
 TEST_F(Journey, ALinkToEtcdsSourceGoesToTheBrowserWithItsLine) {
   UrlRecorder browser;
   press("Read the book");
-  press_link(u"https://github.com/etcd-io/etcd/"_s, window().book());
+  press_link(u"https://github.com/etcd-io/etcd/"_s, window().pages().book());
   EXPECT_THAT(browser.opened, ::testing::MatchesRegex("https://github[^:]*\\.go#L[0-9]+"));
 }
 
@@ -105,7 +105,7 @@ class LabJourney : public Journey {
 
   void start_program() {
     window().remember_settings();
-    window().ask_before_losing();
+    window().runs().ask_before_losing();
     Journey::SetUp();
   }
   void quit_program() { const testing::WindowDriver ended = std::move(user_); }
@@ -160,7 +160,7 @@ TEST_F(LabJourney, AQuestionThatWasAnsweredBeforeReplaysNoSetup) {
 }
 
 TEST_F(LabJourney, AnUnfinishedAttemptIsOnDiskWhileTheProgramStillRuns) {
-  window().keep_run(home_.filePath(u"open"_s));
+  window().runs().autosave_in(home_.filePath(u"open"_s));
   press("Start the first lab");
   predict("revision 2");
   type("put unfinished attempt");
@@ -217,7 +217,8 @@ TEST_F(LabJourney, Lab1SurvivesAWrongAnswerAWrongAttemptAndClosingTheProgram) {
   expect_done();
   press("Finish the lab");
   EXPECT_THAT(labels(), HasSubstr("12 of 13"));
-  for (const PartResult* part : window().result().parts()) EXPECT_TRUE(testing::is_in_sight(*part));
+  for (const PartResult* part : window().pages().result().parts())
+    EXPECT_TRUE(testing::is_in_sight(*part));
 
   choose(u"File"_s, u"New cluster with options"_s);
   submit();

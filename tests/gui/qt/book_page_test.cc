@@ -50,19 +50,20 @@ void expect_figure_to_fit(FigureBoard& board, const QScrollArea& page) {
 TEST(BookPage, EveryChapterOpensAndEachStepOfItsFiguresFits) {
   testing::WindowDriver driver(QSize(1366, 768));
   for (const std::string& file : platform::names_in(book_folder())) {
-    driver.window().open_book(q(file));
+    driver.window().opener().open_book(q(file));
     ASSERT_EQ(driver.window().view(), WindowView::Book) << file;
-    EXPECT_EQ(driver.window().book().figures().empty(), file == "README.md") << file;
-    for (FigureBoard* board : driver.window().book().figures())
-      expect_figure_to_fit(*board, driver.window().book());
+    EXPECT_EQ(driver.window().pages().book().figures().empty(), file == "README.md") << file;
+    for (FigureBoard* board : driver.window().pages().book().figures())
+      expect_figure_to_fit(*board, driver.window().pages().book());
   }
 }
 
 TEST(BookPage, EachStepOfEveryBugStoryFits) {
   testing::WindowDriver driver(QSize(1366, 768));
   for (const server::BugRow* bug : server::bugs_by_card()) {
-    driver.window().book().follow(u"../bugs/%1.md"_s.arg(q(bug_catalog::entry_of(*bug).name)));
-    StoryPage& page = driver.window().story();
+    driver.window().pages().book().follow(
+        u"../bugs/%1.md"_s.arg(q(bug_catalog::entry_of(*bug).name)));
+    StoryPage& page = driver.window().pages().story();
     expect_figure_to_fit(dynamic_cast<FigureBoard&>(*page.debugger()->parentWidget()), page);
   }
 }
@@ -76,14 +77,14 @@ QLabel* label_with(const QWidget& page, const QString& html) {
 
 TEST(BookPage, TheContentsKeepTheirNumbers) {
   testing::WindowDriver driver;
-  driver.window().open_book({});
-  EXPECT_NE(label_with(driver.window().book(), u">11. <"_s), nullptr);
+  driver.window().opener().open_book({});
+  EXPECT_NE(label_with(driver.window().pages().book(), u">11. <"_s), nullptr);
 }
 
 TEST(BookPage, LinksLeadToChaptersBugsAndLabs) {
   testing::WindowDriver driver;
-  driver.window().open_book(u"README.md"_s);
-  BookPage& book = driver.window().book();
+  driver.window().opener().open_book(u"README.md"_s);
+  BookPage& book = driver.window().pages().book();
   book.follow(u"11-watches.md"_s);
   EXPECT_EQ(book.chapter(), u"11-watches.md"_s);
   book.follow(u"../bugs/19179-lost-delete.md"_s);

@@ -25,7 +25,7 @@ class BugGalleryTest : public ::testing::Test {
     WindowDriver::settle();
   }
 
-  BugGallery& gallery() { return driver_.window().gallery(); }
+  BugGallery& gallery() { return driver_.window().pages().gallery(); }
 
   void search(const QString& query) {
     gallery().query()->clear();
@@ -50,7 +50,7 @@ TEST_F(BugGalleryTest, ListsEverythingUnclippedAndTypingNarrowsIt) {
 TEST_F(BugGalleryTest, ASecondBugHasItsOwnTitle) {
   search(u"19179"_s);
   driver_.click(gallery().hits().front());
-  driver_.click(driver_.window().story().debugger());
+  driver_.click(driver_.window().pages().story().debugger());
   driver_.window().show_view(WindowView::Symptoms);
   WindowDriver::settle();
   search(u"18667"_s);
@@ -65,7 +65,7 @@ TEST_F(BugGalleryTest, ABugOpensOnItsStoryAndTheDebuggerIsOneClickAway) {
   driver_.click(gallery().hits().front());
   ASSERT_EQ(driver_.window().view(), WindowView::BugStory);
   EXPECT_EQ(driver_.session().position(), 0U) << "the story has its own runs";
-  driver_.click(driver_.window().story().debugger());
+  driver_.click(driver_.window().pages().story().debugger());
   EXPECT_GT(driver_.session().position(), 0U);
   EXPECT_FALSE(driver_.session().has_unsaved());
   EXPECT_TRUE(QTest::qWaitFor([&] {
@@ -81,7 +81,7 @@ TEST_F(BugGalleryTest, ABugOpensOnItsStoryAndTheDebuggerIsOneClickAway) {
 TEST_F(BugGalleryTest, AStorysStepsAreTakenByMouseAndKeysAndEscapeReturnsToTheGallery) {
   search(u"19179"_s);
   driver_.press(Qt::Key_Return);
-  StoryPage& story = driver_.window().story();
+  StoryPage& story = driver_.window().pages().story();
   ASSERT_EQ(story.steps().size(), 5U);
   EXPECT_EQ(testing::find_text_problems(*story.widget()).join(u"; "_s).toStdString(), "");
   driver_.press(Qt::Key_Right);

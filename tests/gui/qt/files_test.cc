@@ -232,7 +232,7 @@ TEST(Files, AnAutosavedRunCanBeRestoredAfterTheApplicationCrashes) {
       QFile::rename(folder.filePath(files.front()), folder.filePath(u"999999999.orrery"_s)));
 
   WindowDriver next;
-  next.window().keep_run(folder.path());
+  next.window().runs().autosave_in(folder.path());
   WindowDriver::settle();
   ASSERT_TRUE(next.window().notices().text().contains(u"exited unexpectedly"_s));
   next.click(next.window().notices().act_button());
@@ -307,12 +307,12 @@ TEST(Files, TheWindowExportsAsWellFormedSvgWithShapesAndText) {
   EXPECT_GT(shapes, 50);
 }
 
-TEST(Files, EveryFormatOfTheExportCommandHasAWindowCommand) {
+TEST(Files, EveryFormatOfTheExportCommandHasAMenuItem) {
   WindowDriver driver;
-  const auto& commands = driver.window().commands();
+  const auto& commands = driver.window().menus().commands();
   for (const exporter::Format& format : exporter::formats()) {
-    EXPECT_TRUE(std::ranges::any_of(commands, [&](const WindowCommand& one) {
-      return one.label == q(format.description);
+    EXPECT_TRUE(std::ranges::any_of(commands, [&](const QAction* one) {
+      return plain_label(one) == q(format.description);
     })) << format.name;
   }
 }

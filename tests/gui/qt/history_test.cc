@@ -57,7 +57,7 @@ TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
 
   ASSERT_TRUE(driver.window().open(write_log(folder, kStale)));
 
-  HistoryPage& page = driver.window().history();
+  HistoryPage& page = driver.window().pages().history();
   EXPECT_EQ(driver.window().view(), WindowView::History);
   EXPECT_TRUE(page.verdict().startsWith(u"not linearizable"_s)) << page.verdict().toStdString();
   EXPECT_EQ(page.plan().clients, (std::vector<std::int64_t>{0, 1, 2}));
@@ -72,8 +72,8 @@ TEST(HistoryPage, ABarSpansCallToResponseOrRunsToTheEndIfThereIsNoResponse) {
   const QTemporaryDir folder;
   WindowDriver driver;
   ASSERT_TRUE(driver.window().open(write_log(folder, kStale)));
-  const HistoryLayout& plan = driver.window().history().plan();
-  const std::vector<Item>& items = driver.window().history().panel()->picture().items;
+  const HistoryLayout& plan = driver.window().pages().history().plan();
+  const std::vector<Item>& items = driver.window().pages().history().panel()->picture().items;
   ASSERT_EQ(items.size(), 4U);
   const auto bar = [&](std::size_t at) { return items[at].area; };
   EXPECT_LT(bar(0).right(), bar(1).left());  // answered before the other was asked
@@ -88,7 +88,7 @@ TEST(HistoryPage, AClickDescribesAnOperationAndEscapeReturnsToTheOverview) {
   driver.press(Qt::Key_N, Qt::ControlModifier);
   ASSERT_EQ(driver.window().view(), WindowView::Overview);
   ASSERT_TRUE(driver.window().open(write_log(folder, kStale)));
-  HistoryPage& page = driver.window().history();
+  HistoryPage& page = driver.window().pages().history();
   const QRectF bar = q(page.panel()->picture().items.front().area);
 
   driver.click_at(page.panel()->viewport()->mapTo(&driver.window(), bar.center().toPoint()));
@@ -123,7 +123,7 @@ TEST(HistoryPage, TheSvgExportContainsTheWholeHistoryAndEscapesUserText) {
                            "{:process 1, :type :ok, :f :get, :key \"a\", :value \"</text>\"}\n"));
   WindowDriver driver;
   ASSERT_TRUE(driver.window().open(file));
-  const Picture whole = driver.window().history().whole();
+  const Picture whole = driver.window().pages().history().whole();
   SvgDevice drawing(q(whole.size).toSize());
   {
     QPainter painter(&drawing);
@@ -198,7 +198,7 @@ TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
     const std::string file = line.substr(0, line.find('\t'));
     SCOPED_TRACE(file);
     ASSERT_TRUE(driver.window().open(q(orrery::text("{}/{}", kPublic, file))));
-    const HistoryPage& page = driver.window().history();
+    const HistoryPage& page = driver.window().pages().history();
     const bool fits = line.ends_with("yes");
     EXPECT_EQ(page.verdict().startsWith(u"linearizable"_s), fits);
     EXPECT_EQ(page.plan().order_violations.empty(), fits);

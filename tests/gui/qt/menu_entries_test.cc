@@ -179,12 +179,13 @@ TEST_F(MenuEntries, ClickingEachEntryHasAVisibleEffect) {
   begin_again(WindowView::Overview, Theme::Mode::Light);
   ASSERT_TRUE(driver_->window().open(testing::lab_path("01-first-watch")));  // for its commands
   std::vector<EntryPath> all;
+  driver_->window().menus().refresh();
   gather_entries(driver_->window().menuBar()->actions(), {}, all);
   EXPECT_GT(all.size(), 100U);
   // These need something that moves, a changed layout or a second run, and have tests of their own.
   // Only a lab offers its guide, and it shows the guide already.
   const QStringList unseen{u"Reduce motion"_s, u"Animate messages"_s, u"Lab guide"_s,
-                           u"Reset this layout\tCtrl+0"_s, u"Next open run\tCtrl+Tab"_s};
+                           u"Reset this layout"_s, u"Next open run"_s};
   for (const EntryPath& path : all) {
     if (unseen.contains(path.back())) continue;
     EXPECT_TRUE(does_something(path)) << path.join(u" > "_s).toStdString();
@@ -259,6 +260,7 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<bo
 TEST_P(EveryControl, MenuItemsRunWellFormedCommandsAndTheDarkThemeStaysDark) {
   reset();
   std::vector<EntryPath> all;
+  driver_->window().menus().refresh();
   gather_entries(driver_->window().menuBar()->actions(), {}, all);
   for (const EntryPath& path : all) {
     // The language's own commands are covered by the test above; they do not depend on the cluster.

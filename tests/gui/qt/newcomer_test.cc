@@ -191,12 +191,12 @@ TEST_F(Newcomer, TheGuidedTourContinuesAfterItsPartAndTheFocusedWidgetAreDeleted
   EXPECT_FALSE(tour.isVisible());
 }
 
-TEST_F(Newcomer, LabShortcutsShowANoticeWhenNoLabIsOpen) {
+TEST_F(Newcomer, LabShortcutsDoNothingWhenNoLabIsOpen) {
   for (const auto& [key, with] :
        {std::pair(Qt::Key_Return, Qt::ControlModifier), std::pair(Qt::Key_L, Qt::ControlModifier),
         std::pair(Qt::Key_R, Qt::ControlModifier)}) {
     driver_.press(key, with);
-    EXPECT_TRUE(notice().startsWith(u"No lab is open"_s)) << notice().toStdString();
+    EXPECT_FALSE(driver_.window().guide().isVisible());
     EXPECT_EQ(driver_.window().view(), WindowView::Overview);
   }
 }
@@ -231,7 +231,7 @@ TEST_F(Newcomer, TheResultsPageOpensTheNextLab) {
   WindowDriver::settle();
   driver_.press(Qt::Key_R, Qt::ControlModifier);
   ASSERT_EQ(driver_.window().view(), WindowView::Result);
-  driver_.window().result().next()->click();
+  driver_.window().pages().result().next()->click();
   WindowDriver::settle();
   EXPECT_EQ(driver_.session().lab().number, 2);
 }
@@ -241,7 +241,7 @@ TEST_F(Newcomer, ALostPointsReplayOpensWithAWayBackToThePoints) {
   const QString run = folder.filePath(u"lost.orrery"_s);
   type({"campaign n1", "mark begin", "settle"});
   ASSERT_TRUE(driver_.session().execute(u"save "_s + run));
-  Q_EMIT driver_.window().result().run_requested(run);
+  Q_EMIT driver_.window().pages().result().run_requested(run);
   WindowDriver::settle();
   EXPECT_NE(driver_.window().view(), WindowView::Result);
   EXPECT_EQ(notice(), u"Every member runs your function."_s);

@@ -56,12 +56,12 @@ TEST_F(OpenRuns, TheTitleShowsTheNameAndCtrlSSavesInPlace) {
   window().activateWindow();
   user_.settle();
   EXPECT_EQ(window().windowTitle(), u"queue.orrery \u2014 Orrery"_s);
-  EXPECT_EQ(window().runs().text(), u"queue.orrery, saved"_s);
+  EXPECT_EQ(window().runs().button().text(), u"queue.orrery, saved"_s);
   user_.enter(u"put b 2"_s);
-  EXPECT_EQ(window().runs().text(), u"queue.orrery, edited"_s);
+  EXPECT_EQ(window().runs().button().text(), u"queue.orrery, edited"_s);
   user_.press(Qt::Key_S, Qt::ControlModifier);
   EXPECT_EQ(QApplication::activeModalWidget(), nullptr);
-  EXPECT_EQ(window().runs().text(), u"queue.orrery, saved"_s);
+  EXPECT_EQ(window().runs().button().text(), u"queue.orrery, saved"_s);
   Session again;
   ASSERT_TRUE(again.open(folder_.filePath(u"queue.orrery"_s)));
   EXPECT_EQ(again.world().digest(), session().world().digest());
@@ -89,14 +89,14 @@ TEST_F(OpenRuns, OpeningACounterexampleOrALabKeepsTheCurrentRunOpen) {
   ASSERT_TRUE(window().open(testing::lab_path("03-voting")));
   user_.settle();
   EXPECT_TRUE(window().guide().isVisible());
-  user_.click(&window().runs());
+  user_.click(&window().runs().button());
   user_.choose(name + u", edited"_s);
   EXPECT_EQ(session().world().digest(), mine);
   EXPECT_FALSE(window().guide().isVisible());
 }
 
 TEST_F(OpenRuns, QuittingListsTheEditedRunsInOneQuestionAndCancelKeepsThemAll) {
-  window().ask_before_losing();
+  window().runs().ask_before_losing();
   user_.enter(u"put a 1"_s);
   user_.press(Qt::Key_N, Qt::ControlModifier);
   user_.enter(u"put b 2"_s);
@@ -113,7 +113,7 @@ TEST_F(OpenRuns, QuittingListsTheEditedRunsInOneQuestionAndCancelKeepsThemAll) {
 }
 
 TEST_F(OpenRuns, SaveAllWritesEveryEditedRunBeforeQuitting) {
-  window().ask_before_losing();
+  window().runs().ask_before_losing();
   std::map<QString, Digest> digests;
   for (const QString& file : {u"a.orrery"_s, u"b.orrery"_s}) {
     user_.press(Qt::Key_N, Qt::ControlModifier);

@@ -85,7 +85,7 @@ const std::vector<Screen>& screens() {
       {"15-symptoms", [](Session&) {},
        [](MainWindow& window) {
          window.show_view(WindowView::Symptoms);
-         window.gallery().query()->setText(u"lost write on v3.5.4"_s);
+         window.pages().gallery().query()->setText(u"lost write on v3.5.4"_s);
        }},
       {"02-overview",
        [](Session& session) {

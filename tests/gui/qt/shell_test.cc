@@ -106,14 +106,42 @@ TEST(Keys, CtrlF5OpensTheMenuOfEventsToRunUntil) {
   EXPECT_GT(driver.session().position(), 0U);
 }
 
-TEST(Keys, NoShortcutIsABareLetter) {
+TEST(Keys, NoShortcutIsABareLetterOrServesTwoCommands) {
   WindowDriver driver;
-  for (const WindowCommand& command : driver.window().commands()) {
-    for (const QString& key : command.keys) {
+  QStringList seen;
+  for (const QAction* command : driver.window().menus().commands()) {
+    for (const QKeySequence& shortcut : command->shortcuts()) {
+      const QString key = shortcut.toString();
+      EXPECT_FALSE(key.isEmpty()) << command->text().toStdString();
+      EXPECT_FALSE(seen.contains(key)) << key.toStdString();
+      seen << key;
       EXPECT_FALSE(QString(key).remove(u"Shift+"_s).contains(QRegularExpression(u"^[A-Z]$"_s)))
           << key.toStdString();
     }
   }
+}
+
+TEST(Menus, ACommandWithNothingToDoIsDisabled) {
+  WindowDriver driver;
+  Menus& menus = driver.window().menus();
+  const QAction* next = *std::ranges::find(menus.commands(), u"Next open run"_s, plain_label);
+  driver.session().execute(u"put a 1"_s);
+  menus.refresh();
+  EXPECT_FALSE(next->isEnabled());
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  menus.refresh();
+  EXPECT_TRUE(next->isEnabled());
+}
+
+TEST(Menus, TheColorsFollowTheSystemUntilTheUserChooses) {
+  WindowDriver driver;
+  driver.run_menu_item(u"Dark"_s);
+  EXPECT_EQ(driver.window().theme().mode(), Theme::Mode::Dark);
+  driver.run_menu_item(u"Match the system"_s);
+  driver.run_menu_item(u"Larger text"_s);
+  EXPECT_FALSE(driver.window().appearance().chosen_mode());
+  EXPECT_EQ(driver.window().theme().mode(), system_mode());
+  apply_theme(Theme());
 }
 
 TEST(Keys, TypingReachesTheConsoleFromEveryPanelOfEveryLayout) {

@@ -139,7 +139,7 @@ TEST(StartPage, AFeaturedBugOpensWithItsViolationAndAllBugsLeadsToTheGallery) {
   WindowDriver driver;
   driver.click(start_button(driver, u"The corruption that hid"_s));
   ASSERT_EQ(driver.window().view(), WindowView::BugStory);
-  driver.click(driver.window().story().debugger());
+  driver.click(driver.window().pages().story().debugger());
   EXPECT_NE(driver.window().view(), WindowView::BugStory);
   EXPECT_TRUE(
       driver.session().execute(u"expect violations > 0 and n3.auth_revision > n1.auth_revision"_s));
@@ -147,7 +147,7 @@ TEST(StartPage, AFeaturedBugOpensWithItsViolationAndAllBugsLeadsToTheGallery) {
   WindowDriver::settle();
   driver.click(start_button(driver, u"All bugs"_s));
   EXPECT_EQ(driver.window().view(), WindowView::Symptoms);
-  EXPECT_TRUE(driver.window().gallery().query()->hasFocus());
+  EXPECT_TRUE(driver.window().pages().gallery().query()->hasFocus());
 }
 
 TEST(StartPage, ExploreOpensInMotionAndTheFirstCommandFollowsTheWholeExample) {

@@ -45,7 +45,7 @@ class WindowTest : public ::testing::Test {
   }
 
   void run_menu_item(const QString& label) {
-    std::ranges::find(window_->commands(), label, &WindowCommand::label)->act();
+    (*std::ranges::find(window_->menus().commands(), label, plain_label))->trigger();
   }
 
   std::unique_ptr<Session> session_;

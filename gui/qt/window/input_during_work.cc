@@ -3,12 +3,12 @@
 #include <QApplication>
 #include <QKeyEvent>
 
-#include "gui/qt/main_window.h"
-#include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/shell/headline.h"
+#include "gui/qt/window/key_router.h"
 
 namespace orrery::gui {
+
 namespace {
 
 bool is_modifier_key(int key) {
@@ -37,39 +37,33 @@ bool is_of_console(ConsolePanel& console, const QWidget* widget) {
 
 }  // namespace
 
-// What waits was meant to follow the whole of the work.
-void MainWindow::stop_work() {
-  session_->stop();
-  session_->input().cancel();
-}
-
-void MainWindow::hold_key(const QWidget* receiver, QKeyEvent& key) {
+void KeyRouter::hold_key(const QWidget* receiver, QKeyEvent& key) {
   // The key that started the work goes on to the focused widget's parents when the work ends.
   const QWidget* focus = QApplication::focusWidget();
   const bool is_passed_on =
       !session_->is_busy() && receiver != focus && receiver->isAncestorOf(focus);
   if (is_passed_on || is_modifier_key(key.key())) return;
-  if (key.key() == Qt::Key_Escape) return stop_work();
-  if (shows_shell() && !session_->input().has_keys()) {
+  if (key.key() == Qt::Key_Escape) return session_->input().stop_work();
+  if (pages_->shows_shell() && !session_->input().has_keys()) {
     if (start_command(key)) return;
-    QLineEdit* line = shell().console()->line();
+    QLineEdit* line = pages_->shell().console()->line();
     if (line->hasFocus() && edits_or_enters_line(key, *line)) {
       line->event(&key);
       return;
     }
   }
   // A shortcut that is held down would pile up, and go on acting long after its release.
-  if (!key.isAutoRepeat() || is_character(key)) session_->input().add_key(key, this);
+  if (!key.isAutoRepeat() || is_character(key)) session_->input().add_key(key, window_);
 }
 
 // Only a button whose meaning is fixed can wait. Anything else may be gone or mean something else after the work.
-bool MainWindow::hold_click(QWidget* widget) {
+bool KeyRouter::hold_click(QWidget* widget) {
   if (notices_->isAncestorOf(widget) ||
-      (shows_shell() && is_of_console(*shell().console(), widget)))
+      (pages_->shows_shell() && is_of_console(*pages_->shell().console(), widget)))
     return false;
   const QPointer<QAbstractButton> button = qobject_cast<QAbstractButton*>(widget);
-  const bool is_why = shows_shell() && widget == shell().headline()->why();
-  if (button != nullptr && (is_why || tools_->isAncestorOf(widget))) {
+  const bool is_why = pages_->shows_shell() && widget == pages_->shell().headline()->why();
+  if (button != nullptr && (is_why || pages_->tools().isAncestorOf(widget))) {
     session_->input().submit(button->text(), [button] {
       if (button != nullptr) button->click();
     });

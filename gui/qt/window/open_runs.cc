@@ -1,5 +1,7 @@
-// Treats runs as documents: the window's title, the list of open runs, saving, and the question before a run is closed.
+#include "gui/qt/window/open_runs.h"
+
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include <QMenu>
@@ -9,8 +11,7 @@
 
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/save_dialog.h"
-#include "gui/qt/main_window.h"
-#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/controls/text_size.h"
 #include "gui/qt/start_page/story_page.h"
 
 namespace orrery::gui {
@@ -48,38 +49,85 @@ void ask_about_unsaved(QWidget* window, const UnsavedQuestion& question,
 
 }  // namespace
 
-void MainWindow::refresh_title() {
+OpenRuns::OpenRuns(const WindowContext& context)
+    : WindowPart(context),
+      runs_(new Button(&appearance_->theme(), Button::Kind::Link, Icon::None, {},
+                       window_->menuBar())),
+      shown_run_(session_->switcher().current_run().id) {
+  runs_->set_compact(true);
+  runs_->set_opens(true);
+  runs_->set_color(Color::Muted);
+  runs_->setToolTip(phrase("The open runs"));
+  connect(runs_, &QAbstractButton::clicked, this, &OpenRuns::show_open_runs);
+  connect(session_, &Session::runs_changed, this, &OpenRuns::follow_runs);
+  connect(pages_, &PageStack::view_changed, this, &OpenRuns::refresh_title);
+  // Queued, so that the menu bar has its new size.
+  connect(appearance_, &Appearance::theme_changed, this, &OpenRuns::place_in_menu_bar,
+          Qt::QueuedConnection);
+}
+
+void OpenRuns::refresh_title() {
   const OpenRun run = session_->switcher().current_run();
   const std::size_t count = session_->switcher().open_runs().size();
-  const bool has_own_run =
-      view_ == WindowView::Start || view_ == WindowView::BugStory || view_ == WindowView::Book;
+  const bool has_own_run = pages_->view() == WindowView::Start ||
+                           pages_->view() == WindowView::BugStory ||
+                           pages_->view() == WindowView::Book;
   const bool has_run = !has_own_run || count > 1 || run.is_edited;
   // On a page with runs of its own, the name of an open run would pass for the page's.
-  QString name = view_ == WindowView::BugStory ? story().title() : QString();
+  QString name = pages_->view() == WindowView::BugStory ? pages_->story().title() : QString();
   if (!has_own_run) name = q(run.name) + (run.is_edited ? u"*"_s : QString());
   // Qt reads "[*]" in a title as a placeholder, unless it is doubled.
   name.replace(u"[*]"_s, u"[*][*]"_s);
-  setWindowTitle(name.isEmpty() ? u"Orrery"_s : QString(name + u" \u2014 Orrery"_s));
-  const int name_width = run.is_lab ? width() * 2 / 5 : kRunNameWidth;
+  window_->setWindowTitle(name.isEmpty() ? u"Orrery"_s : QString(name + u" \u2014 Orrery"_s));
+  const int name_width = run.is_lab ? window_->width() * 2 / 5 : kRunNameWidth;
   QString label =
-      run_label(run, fontMetrics().elidedText(q(run.name), Qt::ElideMiddle, name_width));
+      run_label(run, window_->fontMetrics().elidedText(q(run.name), Qt::ElideMiddle, name_width));
   if (count > 1) label += phrase(" (%1 runs open)").arg(count);
-  if (view_ == WindowView::BugStory || view_ == WindowView::Book)
+  if (pages_->view() == WindowView::BugStory || pages_->view() == WindowView::Book)
     label = phrase("Open runs (%1)").arg(count);
   if (label != runs_->text()) runs_->set_label(Icon::None, label);
   runs_->setVisible(has_run);
-  place_notices();
+  place_in_menu_bar();
+}
+
+// The name of the run is at the right of the menu bar, and notices use the space between it and the menus. A
+// lecture has no menu bar, so there they lie over the window's lower edge.
+void OpenRuns::place_in_menu_bar() {
+  QMenuBar* bar = window_->menuBar();
+  if (pages_->view() == WindowView::Lecture) {
+    const int high = notices_->minimumSizeHint().height();
+    return notices_->stand_in(window_, QRect(0, window_->height() - high, window_->width(), high));
+  }
+  const QList<QAction*> menus = bar->actions();
+  const int left = menus.isEmpty() ? 0 : bar->actionGeometry(menus.back()).right() + 16;
+  // Large text needs more than the menus do.
+  const int least = std::max(notices_->minimumSizeHint().height(), runs_->sizeHint().height() + 3);
+  bar->setMinimumHeight(least);
+  const int high = std::max(bar->height(), least);
+  const int available_width = std::max(0, bar->width() - left);
+  // In a narrow window the name gives its room to the notices, and an icon opens the list of runs.
+  runs_->set_bare(false);
+  runs_->set_label(Icon::None, runs_->text());
+  const int notice_width = whole(appearance_->theme(), 480);
+  if (runs_->sizeHint().width() > std::max(available_width / 3, available_width - notice_width)) {
+    runs_->set_bare(true);
+    runs_->set_label(Icon::Folder, runs_->text());
+  }
+  const int name = runs_->isHidden() ? 0 : std::min(available_width, runs_->sizeHint().width() + 8);
+  runs_->setGeometry(bar->width() - name, 1, std::max(0, name - 8), high - 3);
+  notices_->stand_in(bar, QRect(left, 0, available_width - name, high));
 }
 
 // A run that opens beside an edited one says so, because the edited one is no longer on screen.
-void MainWindow::follow_runs() {
+void OpenRuns::follow_runs() {
   const std::vector<OpenRun> runs = session_->switcher().open_runs();
   const RunId left = std::exchange(shown_run_, session_->switcher().current_run().id);
   const bool is_new = std::exchange(run_count_, runs.size()) < runs.size();
   const auto before = std::ranges::find(runs, left, &OpenRun::id);
   if (left != shown_run_) notices_->dismiss(Notice::Topic::Beside);
   // After a page such as the book, "Go back" would seem to lead to that page.
-  if (shows_shell() && is_new && left != shown_run_ && before != runs.end() && before->is_edited) {
+  if (pages_->shows_shell() && is_new && left != shown_run_ && before != runs.end() &&
+      before->is_edited) {
     notices_->show_notice({.topic = Notice::Topic::Beside,
                            .message = phrase("%1 is still open.").arg(q(before->name)),
                            .act = phrase("Go back to it"),
@@ -88,21 +136,21 @@ void MainWindow::follow_runs() {
   refresh_title();
 }
 
-void MainWindow::show_run(RunId id) {
+void OpenRuns::show_run(RunId id) {
   player_->stop();
   // Showing a layout closes the map, which the other run may have open.
-  if (!shows_shell()) show_shell();
-  if (session_->switcher().switch_run(id)) main_part()->setFocus();
+  pages_->return_to_shell();
+  if (session_->switcher().switch_run(id)) pages_->main_part()->setFocus();
 }
 
-void MainWindow::show_next_run() {
+void OpenRuns::show_next_run() {
   const std::vector<OpenRun> runs = session_->switcher().open_runs();
   const auto current = std::ranges::find(runs, true, &OpenRun::is_current);
   show_run(current + 1 == runs.end() ? runs.front().id : (current + 1)->id);
 }
 
-void MainWindow::show_open_runs() {
-  auto* menu = new_popup(this);
+void OpenRuns::show_open_runs() {
+  auto* menu = new_popup(window_);
   for (const OpenRun& run : session_->switcher().open_runs()) {
     QString label = run_label(run, q(run.name));
     // A lab's last command may be the fault that the student is to find.
@@ -113,21 +161,20 @@ void MainWindow::show_open_runs() {
     action->setChecked(run.is_current);
   }
   menu->addSeparator();
-  menu->addAction(phrase("Save\tCtrl+S"), this, [this] { save_run(); });
-  menu->addAction(phrase("Close this run\tCtrl+W"), this, [this] { close_run(); });
+  menu->addActions(list_actions_);
   drop_down(*menu, *runs_);
 }
 
-void MainWindow::save_run(const std::function<void()>& then) {
+void OpenRuns::save_run(const std::function<void()>& then) {
   if (session_->switcher().current_run().file.empty()) return save_run_as(then);
   const Result<void> saved = session_->files().save();
   if (!saved) return notices_->complain(saved.error());
   if (then) then();
 }
 
-void MainWindow::save_run_as(const std::function<void()>& then) {
+void OpenRuns::save_run_as(const std::function<void()>& then) {
   const QString file = q(session_->switcher().current_run().file);
-  ask_where_to_save(this,
+  ask_where_to_save(window_,
                     {phrase("Save %1").arg(q(session_->switcher().current_run().name)),
                      file.isEmpty() ? u"my.orrery"_s : file, phrase("Runs (*.orrery)")},
                     [this, then](const QString& chosen) {
@@ -138,26 +185,32 @@ void MainWindow::save_run_as(const std::function<void()>& then) {
 }
 
 // Calls `then` once the current run is saved or the user has agreed to lose its changes.
-void MainWindow::when_saved(const std::function<void()>& then) {
+void OpenRuns::when_saved(const std::function<void()>& then) {
   const OpenRun run = session_->switcher().current_run();
   if (!run.is_edited) return then();
   ask_about_unsaved(
-      this,
+      window_,
       {phrase("%1 has changes that are not saved.").arg(q(run.name)),
        run.file.empty() ? phrase("Save\u2026") : phrase("Save"), phrase("Don't save")},
       [this, then] { save_run(then); }, then);
 }
 
-void MainWindow::close_run() {
+void OpenRuns::close_run() {
   player_->stop();
   when_saved([this, id = session_->switcher().current_run().id] {
     const bool is_last = session_->switcher().open_runs().size() == 1;
     if (session_->switcher().close_run(id, Unsaved::Discard) && is_last)
-      show_view(WindowView::Start);
+      pages_->show_view(WindowView::Start);
   });
 }
 
-bool MainWindow::may_quit() {
+bool OpenRuns::prepare_to_quit() {
+  if (asks_ && !may_quit()) return false;
+  if (kept_ != nullptr) kept_->end();
+  return true;
+}
+
+bool OpenRuns::may_quit() {
   std::vector<OpenRun> edited = session_->switcher().open_runs();
   std::erase_if(edited, [](const OpenRun& run) { return !run.is_edited; });
   if (edited.empty()) return true;
@@ -170,13 +223,13 @@ bool MainWindow::may_quit() {
   for (const OpenRun& run : edited)
     question += u"\n%1 \u2014 %2"_s.arg(q(run.name), q(session_->switcher().describe_run(run.id)));
   ask_about_unsaved(
-      this, {question, phrase("Save all\u2026"), phrase("Discard all")},
+      window_, {question, phrase("Save all\u2026"), phrase("Discard all")},
       [this] { save_all_and_quit(); }, [this] { quit_now(); });
   return false;
 }
 
 // Nothing is closed until every run is saved, so canceling a file dialog keeps them all.
-void MainWindow::save_all_and_quit() {
+void OpenRuns::save_all_and_quit() {
   const std::vector<OpenRun> runs = session_->switcher().open_runs();
   const auto next = std::ranges::find(runs, true, &OpenRun::is_edited);
   if (next == runs.end()) return quit_now();
@@ -188,9 +241,31 @@ void MainWindow::save_all_and_quit() {
   });
 }
 
-void MainWindow::quit_now() {
+void OpenRuns::quit_now() {
   asks_ = false;
-  close();
+  window_->close();
+}
+
+void OpenRuns::autosave_in(const QString& folder) {
+  kept_ = new Autosave(session_, folder, this);
+  const QStringList left = kept_->left_behind();
+  if (left.isEmpty()) return;
+  notices_->show_notice(
+      {.message = phrase("Orrery exited unexpectedly. Its unsaved work was kept."),
+       .act = phrase("Open it"),
+       .on_act = [this, left] { recover_runs(left); }});
+}
+
+// A recovered run is autosaved under this process's name before the old file is deleted.
+void OpenRuns::recover_runs(const QStringList& files) {
+  for (const QString& file : files | std::views::reverse) {
+    if (const auto opened = session_->files().recover(file.toStdString()); !opened) {
+      notices_->complain(opened.error(), phrase("This can't be opened. "));
+      continue;
+    }
+    if (kept_->write_now()) Autosave::discard(file);
+    pages_->show_shell();
+  }
 }
 
 }  // namespace orrery::gui

@@ -10,6 +10,7 @@
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/debugger/program_links.h"
+#include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_file.h"
 #include "script/scenario/line_replays.h"
 #include "sim/invariants/run_invariants.h"
@@ -313,7 +314,8 @@ std::string Explainer::report() {
   (void)whole.jump(host_.branch().length());
   std::string script;
   host_.work("Writing the report.", [&](const ProgressCallback& progress_callback) {
-    script = script::run_as_script(whole, progress_callback);
+    if (const auto run = script::with_hidden_passwords(whole))
+      script = script::run_as_script(*run, progress_callback);
   });
   model_.is_copied = true;
   changed();

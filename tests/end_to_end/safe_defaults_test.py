@@ -144,6 +144,25 @@ def test_a_typed_save_replaces_a_run_but_no_other_file(console, at_terminal, tmp
     assert (tmp_path / "thesis.txt").read_text().startswith("orrery ")
 
 
+def test_a_lab_record_replaces_no_other_file(orrery, tmp_path):
+    (tmp_path / "thesis.txt").write_text("mine")
+    assert "--force" in orrery("lab", 1, "--record", "thesis.txt", typed="quit\n", status=2, with_errors=True)
+    assert (tmp_path / "thesis.txt").read_text() == "mine"
+    for _ in range(2):
+        orrery("lab", 1, "--record", "work.txt", typed="answer 2\nput hello world\nquit\n")
+
+
+def test_the_graders_runs_replace_no_recording(orrery, serve, tmp_path):
+    with serve("--record", "a.orrery") as (_, call):
+        call("kv/put", key="k", value="v")
+    recording = (tmp_path / "a.orrery").read_bytes()
+    submit(tmp_path, "sh node.sh", "while read -r _; do echo []; done\n")
+    for name, status in (("program-99.orrery", 1), ("program-1.orrery", 2)):
+        (tmp_path / name).write_bytes(recording)
+        orrery("grade", 21, "mine", "--save", ".", status=status)
+        assert (tmp_path / name).read_bytes() == recording
+
+
 def test_derived_names_replace_nothing(orrery, script, tmp_path):
     script("cluster 3", "settle", "put k v", 'expect exists("k")')
     for name in ("s.html", "s-found.crank"):
@@ -224,6 +243,14 @@ def test_no_page_or_export_has_a_typed_password(orrery, script, tmp_path, releas
     assert [row[0] for row in table(orrery("export", "s.html", "keys"))] == ["a", "b1", "b2", "c"]
 
 
+@pytest.mark.parametrize("last", [f"put b 1 --user=root:{PASSWORD}", f"user add bob:{PASSWORD}2 --user=root:{PASSWORD}"])
+def test_a_why_report_has_no_typed_password_and_still_reproduces(orrery, console, script, last):
+    report = console("cluster 1 --as v3.4.23", "settle", *USERS, f"put a 1 --user=root:{PASSWORD}", "crash n1", last, "why request --report")
+    assert PASSWORD not in report
+    played = orrery("play", script(report.split("```")[-2]), "--quiet", with_errors=True)
+    assert "OK" in played and "deadline exceeded" in played
+
+
 def test_serve_hashes_passwords_at_etcds_cost(serve, tmp_path):
     with serve("--data-dir", "d") as (_, call):
         call("auth/user/add", name="root", password=PASSWORD)
@@ -243,7 +270,9 @@ def test_a_stored_hash_is_not_a_password(orrery, console, tmp_path, release):
 @pytest.mark.parametrize(
     "more, status",
     [([], 1), (["cluster 1", "settle"], 1), (["quietly cluster 1"], 1), (['expect violations("StateEq") == 0'], 1),
-     (["expect violations > 0"], 0), (["expect violations > 0", "cluster 1"], 0), (["expect violations > 0", *BUGGY], 1)],
+     (["expect violations > 0"], 0), (["expect violations > 0", "cluster 1"], 0), (["expect violations > 0", *BUGGY], 1),
+     (["jump 5"], 1), (["jump 5", "put x 1"], 1), (["expect violations > 0", "jump 5", "put x 1"], 0), (["repeat 1 cluster 1"], 1),
+     (["counterexample one_vote_per_term on"], 1)],
 )
 def test_play_fails_on_a_violation_that_the_script_does_not_expect(orrery, script, more, status):
     script(*BUGGY, *more)
@@ -256,6 +285,18 @@ def test_play_judges_a_run_when_an_included_script_ends_it(orrery, script, inclu
     script(*included, name="part.crank")
     script(*BUGGY, "quietly include part.crank", *(["expect violations > 0"] if status == 0 else []))
     orrery("play", "s.crank", "--quiet", status=status)
+
+
+@pytest.mark.parametrize("command", ["include", "load"])
+@pytest.mark.parametrize("more, status", [([], 1), (["expect violations > 0"], 0), (["expect violations > 0", *BUGGY], 1)])
+def test_play_judges_a_run_that_begins_and_ends_in_another_script(orrery, script, command, more, status):
+    script(*BUGGY, *more, "cluster 1", name="part.crank")
+    played = orrery("play", script(f"{command} part.crank"), "--quiet", status=status, with_errors=True)
+    assert ("WatchResumable" in played) == (status == 1)
+
+
+def test_an_empty_script_does_not_pass(orrery, script):
+    assert "no commands" in orrery("play", script("# nothing"), status=3, with_errors=True)
 
 
 def test_play_accepts_checks_that_have_no_condition(orrery, script):
@@ -275,6 +316,12 @@ def test_a_history_has_an_initial_value_only_if_the_user_gives_it(orrery, script
     script("0 :invoke :read nil", "0 :ok :read 0", name="h.txt")
     assert "--initial 0" in orrery("check-history", "h.txt", status=1, with_errors=True)
     orrery("check-history", "h.txt", "--initial", 0)
+
+
+@pytest.mark.parametrize("line, error", [('{"Input":{"Op":0,"Key":"a"},"Call":3,"Output":{"Value":"stale"}}', "no Return field"),
+                                         ('{"process":0,"type":"invoke","f":"cas","value":[1]}', "[OLD NEW]")])
+def test_an_incomplete_operation_is_an_input_error(orrery, script, line, error):
+    assert error in orrery("check-history", script(line, name="h.json"), status=2, with_errors=True)
 
 
 def table(exported):

@@ -23,9 +23,9 @@ def test_find_reaches_what_waiting_reaches(console):
     console("settle election", "lease grant 2", "put a 1 --lease=L1", "find n1.keys == 0", "expect n1.keys == 0")
 
 
-def test_sweep_says_that_it_checks_only_the_last_cluster(orrery, tmp_path):
+def test_a_sweep_of_only_the_last_cluster_is_incomplete(orrery, tmp_path):
     (tmp_path / "two.crank").write_text(BROKEN + "cluster 1\nstep 3\n")
-    assert "only the last" in orrery("sweep", "two.crank", with_errors=True)
+    assert "only the last" in orrery("sweep", "two.crank", status=3, with_errors=True)
 
 
 def test_an_interrupted_sweep_prints_its_findings(tmp_path):

@@ -25,11 +25,22 @@ bool begins_again(const script::CommandBody& body) {
   return holds_alternative<script::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
 }
 
-bool includes_script(const script::CommandBody& body) {
-  const script::Arguments* quietly = script::arguments_of(body, "quietly");
-  if (quietly == nullptr) return is_command(body, {"include"});
-  const auto inner = script::parse_command_text("", quietly->text("TEXT"));
-  return inner && includes_script(inner->body);
+// What was violated in the steps that do not lead to the cursor: those after it, and those of other branches.
+std::vector<script::Finding> findings_elsewhere(script::Interpreter& run) {
+  const sim::Timeline& here = run.timeline();
+  if (here.at_tip() && here.branches().size() == 1) return {};
+  std::vector<script::Finding> out;
+  sim::Timeline there = here;
+  script::ViolationLog log = run.monitor().log();
+  for (const sim::Branch& branch : here.branches()) {
+    if (!there.switch_to(branch.name)) continue;
+    const script::Report report = log.report(there, false);
+    for (script::Finding one : report.steps) {
+      if (there.branch() != here.branch()) one.what.sentence += " (on branch " + branch.name + ")";
+      out.push_back(std::move(one));
+    }
+  }
+  return out;
 }
 
 }  // namespace
@@ -48,17 +59,18 @@ LabScene ScriptPlayer::next() {
   LabScene scene{.command = cursor_.command(script_), .line = {}, .outcome = {}};
   scene.line = script::to_text(scene.command.body);
   ++position_;
-  // Whether an included script ends the run is known only afterward.
-  const bool may_end_run = begins_again(scene.command.body) || includes_script(scene.command.body);
-  std::vector<ViolatedInvariant> of_this_run;
-  if (looks_at_invariants_ && may_end_run) find_broken(of_this_run, scene.command.place.line);
-  const std::uint64_t run = session_.interpreter().adoptions();
+  if (looks_at_invariants_) {
+    // One command can end several runs, if it plays another script. Searches replace the runs of copies.
+    session_.interpreter().set_before_adopt(
+        [this, line = scene.command.place.line](const script::DebuggedRun& replaced) {
+          if (&replaced == &session_.interpreter()) find_broken(broken_, line);
+        });
+  }
   const sim::Timeline& timeline = session_.interpreter().timeline();
   scene.from = timeline.position();
   scene.outcome = session_.execute(script_, cursor_.block(), cursor_.index());
   if (begins_again(scene.command.body)) scene.from = timeline.position();
-  if (begins_again(scene.command.body) || session_.interpreter().adoptions() != run)
-    broken_.insert(broken_.end(), of_this_run.begin(), of_this_run.end());
+  if (looks_at_invariants_) session_.interpreter().set_before_adopt({});
   if (holds_alternative<script::Listen>(scene.outcome.demand)) {
     scene.outcome.error =
         script::fail_at(
@@ -118,10 +130,11 @@ void ScriptPlayer::foresee(LabScene& scene) const {
 }
 
 void ScriptPlayer::find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ended_by) {
+  const auto of_earlier_runs = std::ssize(found);
   const auto add = [&](const Violation& what, std::size_t step) {
-    const bool is_known = std::ranges::any_of(found, [&](const ViolatedInvariant& one) {
-      return one.ended_by == ended_by && one.what.invariant == what.invariant;
-    });
+    const bool is_known = std::any_of(
+        found.begin() + of_earlier_runs, found.end(),
+        [&](const ViolatedInvariant& one) { return one.what.invariant == what.invariant; });
     if (!is_known)
       found.push_back({.what = what,
                        .step = step,
@@ -130,6 +143,8 @@ void ScriptPlayer::find_broken(std::vector<ViolatedInvariant>& found, std::uint3
   };
   const script::Report report = session_.interpreter().report(true);
   for (const script::Finding& one : report.steps) add(one.what, one.position);
+  for (const script::Finding& one : findings_elsewhere(session_.interpreter()))
+    add(one.what, one.position);
   const sim::World& world = session_.interpreter().world();
   for (const Violation& one : invariants::panic_violations(world))
     add(one, session_.interpreter().timeline().position());

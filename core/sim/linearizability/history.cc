@@ -206,6 +206,9 @@ class Reader {
       one.kind = Kind::Swap;
       one.expected = value_of(parts.value.items[0]);
       one.value = value_of(parts.value.items[1]);
+    } else if (is_swap(event)) {
+      return fail(Errc::Corrupt, text("expected the :value of a {} to be [OLD NEW], found {}",
+                                      event.what, excerpt(to_text(parts.value))));
     } else if (!fill(one, event.what, parts.value)) {
       return fail(Errc::Corrupt,
                   text("the checker does not support the operation {}: expected read, write, cas, "

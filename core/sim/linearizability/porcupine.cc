@@ -153,6 +153,12 @@ Result<void> append_porcupine_events(std::vector<TimedEvent>& all, const Edn& op
   }
   call->operation = all.size() + 1;
   all.push_back({.time = **from, .event = *call});
+  // Go writes an empty Output for an operation that is still pending.
+  if (!*to && !field_of(field_of(operation, "Output"), "Value").text.empty()) {
+    return fail(Errc::Corrupt,
+                "the Porcupine operation has an Output.Value but no Return field; expected the "
+                "time of its response, or -1 if it never returned");
+  }
   if (to->value_or(kNever) == kNever) return {};
   if (**to < **from) {
     return fail(Errc::Corrupt, text("the operation's Return time {} is before its Call time {}; "

@@ -1,6 +1,4 @@
 // Implements `orrery sweep`, which simulates a crash after each step of a script's run.
-#include <algorithm>
-
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/json/json_output.h"
@@ -8,7 +6,6 @@
 #include "cli/trust.h"
 #include "course/crash_sweep.h"
 #include "course/lab_catalog.h"
-#include "course/quiet_command.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "session/script_player.h"
@@ -36,13 +33,15 @@ int sweep(const SweepCommand& options) {
   auto play = file ? course::ScriptPlayer::open(*file) : fail(file.error());
   if (!play) return stopped(play.error());
   play->session().grant(input_capabilities(options.trust));
+  script::Interpreter& run = play->session().interpreter();
+  std::size_t runs = 1;
+  run.set_before_adopt([&](const script::DebuggedRun& replaced) {
+    if (&replaced == &run && replaced.timeline().position() > 0) ++runs;
+  });
   const auto played = play->to_end();
+  run.set_before_adopt({});
   report_diverted_files(play->session());
   if (!played) return stopped(played.error());
-  const auto runs =
-      std::ranges::count_if(course::commands_of(play->script()), [](const script::Command* one) {
-        return holds_alternative<script::Cluster>(course::without_quietly(one->body));
-      });
   if (runs > 1) {
     err(
         text("The script starts {} clusters, and only the last is checked. Give each a script of "
@@ -56,8 +55,8 @@ int sweep(const SweepCommand& options) {
     if (is_watched) err(text("\r{} of {}", step, steps));
     return !platform::Interrupt::came();
   };
-  const auto report = course::sweep(play->session().interpreter().timeline(),
-                                    {.from = options.from, .every = options.every}, progress);
+  const auto report =
+      course::sweep(run.timeline(), {.from = options.from, .every = options.every}, progress);
   if (is_watched) err("\r");
   if (!report) return stopped(report.error());
   for (const course::SweepFinding& finding : report->findings) show(finding, options.json);
@@ -80,7 +79,8 @@ int sweep(const SweepCommand& options) {
                                        "which to test a power failure",
                                        options.what)});
   }
-  return report->findings.empty() ? kHolds : kDoesNotHold;
+  if (!report->findings.empty()) return kDoesNotHold;
+  return runs > 1 ? kInconclusive : kHolds;
 }
 
 }  // namespace orrery::cli

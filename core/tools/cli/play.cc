@@ -69,7 +69,8 @@ void print_violations(const std::vector<course::ViolatedInvariant>& broken,
                    "or `jump {}` to go to that step. "
                    "docs/reference/invariants.md explains {}.\n",
                    shell_word(file), topic, one.step, one.what.invariant)
-            : text("  To see more, write `show violations` above line {} of {}. "
+            : text("  To see more, write `show violations` above line {} of {}. If that line plays "
+                   "another script, the violation may be in that one. "
                    "docs/reference/invariants.md explains {}.\n",
                    one.ended_by, file, one.what.invariant));
   }
@@ -149,6 +150,9 @@ int play(const PlayOptions& options) {
   if (options.rewrite) return rewrite(*file, script_capabilities(options.trust));
   auto play = ScriptPlayer::open(*file);
   if (!play) return stopped(play.error());
+  if (play->done())
+    return stopped(
+        {Errc::Budget, text("{}: nothing was checked, because the script has no commands", *file)});
   play->session().grant(script_capabilities(options.trust));
   play->session().set_strict(options.strict);
   play->look_at_invariants();

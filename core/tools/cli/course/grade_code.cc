@@ -32,6 +32,7 @@
 #include "script/console/runs/run_file.h"
 #include "script/console/show/show_story.h"
 #include "script/console/syntax/command.h"
+#include "session/file_replacement.h"
 #include "session/source_text.h"
 #include "sim/student_function.h"
 
@@ -72,16 +73,24 @@ class LostRuns {
     std::error_code ignored;
     for (const std::string& old : platform::names_in(folder_)) {
       const auto number = leading_number<std::size_t>(old.substr(old.rfind('-') + 1));
-      if (number > 0 && !has_run(grade, number)) std::filesystem::remove(file(number), ignored);
+      if (number > 0 && !has_run(grade, number) && check_replaceable(number))
+        std::filesystem::remove(file(number), ignored);
     }
     Result<void> saved = platform::make_folder(folder_);
     for (std::size_t i = 0; saved && i < grade.lost.size(); ++i) {
-      if (!grade.lost[i].run.empty()) saved = platform::write_file(file(i + 1), grade.lost[i].run);
+      if (grade.lost[i].run.empty()) continue;
+      saved = check_replaceable(i + 1);
+      if (saved) saved = platform::write_file(file(i + 1), grade.lost[i].run);
     }
     return is_requested_ ? saved : Result<void>();
   }
 
  private:
+  // `serve --record` numbers its recordings in the same way.
+  Result<void> check_replaceable(std::size_t number) const {
+    return course::check_replacement(file(number), course::kRunEndings, {});
+  }
+
   std::string name_;
   std::string folder_;
   bool is_requested_;

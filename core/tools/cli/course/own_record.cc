@@ -3,9 +3,11 @@
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/print.h"
+#include "cli/trust.h"
 #include "course/lab_catalog.h"
 #include "platform/destination.h"
 #include "platform/files.h"
+#include "session/file_replacement.h"
 #include "session/student_variant.h"
 
 namespace orrery::cli {
@@ -28,6 +30,12 @@ void mention_default_record(const LabOptions& options, const std::string& lab) {
 Result<course::LabRecord> own_record(const LabOptions& options) {
   const auto lab = course::find_lab(options.what);
   const std::string name = lab ? lab->record_name() : "";
+  // A damaged record is replaced by a new one, but this file may never have been a record.
+  if (platform::holds_data(options.record) && !course::LabRecord::open(options.record, name)) {
+    const auto allowed =
+        course::check_replacement(options.record, ".json .crank", user_capabilities());
+    if (!allowed) return fail(allowed.error());
+  }
   if (lab && !options.record.empty() && options.hand_in.empty())
     mention_default_record(options, name);
   std::string warning;

@@ -21,6 +21,7 @@
 #include "script/console/debugger/question_reading.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
+#include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/show/describe.h"
 #include "sim/world_lookups.h"
@@ -166,8 +167,9 @@ Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& ans
     on.print(with_readings(explain::to_json(*answer), readings));
   } else if (format == AnswerFormat::Report) {
     // A lab's script would name the rule that it hides.
+    const auto run = with_hidden_passwords(on.timeline());
     const std::string script =
-        on.in_lab() ? "" : run_as_script(on.timeline(), on.progress_callback());
+        on.in_lab() || !run ? "" : run_as_script(*run, on.progress_callback());
     on.say_prose(Piece::Wording::Free, explain::to_markdown(*answer, script));
   } else {
     std::string out = format == AnswerFormat::Details ? explain::to_text(*answer)

@@ -1,5 +1,6 @@
 // Says whose fault a failed assertion is. A student's code can be linked into a program in place of Orrery's own: in
 // an exercise's checker, in the web app's module for that exercise, and in a project's working copy.
+//   in: sim/timeline.cc
 #pragma once
 
 #include <string_view>

@@ -204,7 +204,7 @@ class Controller : public scene::RunFacts, public FrontEnd {
   // Serves waiting external clients without moving a cursor that is in the past.
   void serve_clients();
   // Null if no lab is open.
-  Lesson* lesson() { return document().lesson.get(); }
+  OpenLesson* lesson() { return document().lesson.get(); }
 
  private:
   bool perform(const std::string& line);

@@ -14,7 +14,7 @@ LabState& LabPlayer::lab() const {
   return host_.document().lab;
 }
 
-Lesson& LabPlayer::lesson() const {
+OpenLesson& LabPlayer::lesson() const {
   return *host_.document().lesson;
 }
 

@@ -90,7 +90,7 @@ class LabPlayer {
   bool is_open() const;
   LabState& lab() const;
   // requires: is_open()
-  Lesson& lesson() const;
+  OpenLesson& lesson() const;
   course::Lesson& engine() const { return lesson().engine; }
 
   // -- lab_player.cc

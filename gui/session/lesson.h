@@ -10,7 +10,7 @@
 
 namespace orrery::gui {
 
-struct Lesson {
+struct OpenLesson {
   course::Lesson engine;
   Stepping stepping = Stepping::Script;
   bool owes_verdict = false;  // a question was answered, and the lab has not paused since

@@ -83,7 +83,7 @@ struct RunDocument {
   std::optional<script::IncrementalSave> draft = {};
 
   std::unique_ptr<course::FileSession> run = {};  // null for a lab
-  std::unique_ptr<Lesson> lesson = {};
+  std::unique_ptr<OpenLesson> lesson = {};
   LabState lab = {};
   // Names the run that the student has put in the place of the lab's own; otherwise empty.
   std::string replacement = {};

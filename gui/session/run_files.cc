@@ -148,10 +148,10 @@ Result<void> RunFiles::open_lab(const std::string& path, Stepping stepping,
   lab->layout = course->parts().front().layout;
   lab->has_points = stepping == Stepping::Reader;
   using Mode = course::Lesson::Mode;
-  auto lesson = std::make_unique<Lesson>(
-      Lesson{.engine = course::Lesson(std::move(*course), std::move(*given),
-                                      lab->has_points ? Mode::Student : Mode::Demonstration),
-             .stepping = stepping});
+  auto lesson = std::make_unique<OpenLesson>(
+      OpenLesson{.engine = course::Lesson(std::move(*course), std::move(*given),
+                                          lab->has_points ? Mode::Student : Mode::Demonstration),
+                 .stepping = stepping});
   lab->done = lesson->engine.done();
   RunOrigin origin{
       .name = lab->number > 0 ? text("Lab {}: {}", lab->number, lab->name) : lab->title,

@@ -1,6 +1,6 @@
-// Tests that upstream etcdctl gives the same output, errors and status against upstream etcd and `orrery serve --preset`
-// its release, for every line in side_by_side/. ORRERY_CASES sets another folder, ORRERY_RELEASE a release other than
-// Debian's 3.4.23, and ORRERY_PACE a time factor for a busy machine.
+// Tests that upstream etcdctl gives the same output, errors and status against upstream etcd and `orrery serve
+// --preset` its release, for every line in side_by_side/. ORRERY_CASES sets another folder, ORRERY_RELEASE a release
+// other than Debian's 3.4.23, and ORRERY_PACE a time factor for a busy machine.
 #include <algorithm>
 #include <array>
 #include <chrono>

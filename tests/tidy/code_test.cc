@@ -252,10 +252,12 @@ TEST(SourceRules, TheDebuggerIncludesNoAddOn) {
 }
 
 // Some subfolders count as part of their parent: a member holds its lanes and each lane works on the member, and
-// likewise the interpreter holds the debugger's breakpoints and pins. A module's `support` is what a reader may skip.
+// likewise a client holds its layers, and the interpreter holds the debugger's breakpoints and pins. A module's
+// `support` is what a reader may skip.
 std::string whole_of(const std::string& folder) {
   if (folder.ends_with("/support")) return folder.substr(0, folder.rfind('/'));
   if (folder == "core/debugger/script/console/debugger") return "core/debugger/script/console";
+  if (folder.starts_with("core/sim/client/")) return "core/sim/client";
   return folder.starts_with("core/cluster/server/") ? "core/cluster/server" : folder;
 }
 

@@ -28,6 +28,7 @@ constexpr auto kTextParsers = std::to_array<std::string_view>({
     // What compilers and students' programs print.
     "core/tools/cli/own_raft/debuggers.cc",
     "core/tools/course/function_grader/compiler.cc",
+    "core/tools/course/function_grader/memory_errors.cc",
     "core/sim/external_node/crash_cause.cc",
     "core/sim/invariants/program_diagnostics.cc",
     // Source files and labs.

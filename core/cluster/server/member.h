@@ -9,8 +9,8 @@
 // 4. A linearizable read sees every write that was acknowledged before the read began.
 //
 // etcd divides the work among goroutines, and most of its bugs lie in how they interleave. Here each goroutine is a
-// lane (simulator/lane.h), which runs in short atomic phases. The simulator chooses which lane runs next, and may crash the
-// member between any two phases. These five lanes matter most:
+// lane (simulator/lane.h), which runs in short atomic phases. The simulator chooses which lane runs next, and may crash
+// the member between any two phases. These five lanes matter most:
 //
 //   client --> handler --propose--> Raft --Ready--> Raft lane --> WAL, peers
 //                ^  |                ^                  |

@@ -6,10 +6,10 @@
 // phases, and keeps its local variables in a struct. A phase is atomic, and the rest of the member may run between two
 // phases. store.cc gives each loop whole, as pseudocode, before its parts. You may want to read that first.
 //
-// The watch mutex (server/simulator/locks.h) makes it safe for a watcher to become synced. Suppose that a write ended after a
-// round had read the history, but before the round had moved the watcher. The write would be too late for the round,
-// and would not find the watcher synced either, so nobody would ever send its events. Under the mutex, each write comes
-// either wholly before a round, or wholly after it. WatchStore's callers do the locking.
+// The watch mutex (server/simulator/locks.h) makes it safe for a watcher to become synced. Suppose that a write ended
+// after a round had read the history, but before the round had moved the watcher. The write would be too late for the
+// round, and would not find the watcher synced either, so nobody would ever send its events. Under the mutex, each
+// write comes either wholly before a round, or wholly after it. WatchStore's callers do the locking.
 //
 // "The store's revision" is always that of the key-value store. WatchStore has none, so its callers pass that in.
 //

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/invariant_catalog.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "explain/answer.h"
@@ -110,7 +111,7 @@ WhyQuestion with_wrong_calls(sim::Timeline& timeline, const FoundViolation& fail
     question.outcome = {};
     links = links_from_mistake(timeline, wrong, std::move(links));
     question.found.sentence = first_mistake(links)->sentence;
-    if (failure.what.invariant == "one vote in a term") {
+    if (failure.what.invariant == "one vote in a term"_invariant) {
       if (auto vote = earlier_vote_link(timeline, wrong.back())) links.push_back(std::move(*vote));
       std::ranges::stable_sort(links, {}, &WhyLink::step);
     }

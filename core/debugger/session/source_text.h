@@ -9,7 +9,8 @@
 
 namespace orrery::course {
 
-// A byte that is not UTF-8 becomes U+FFFD. Such bytes stand in comments and strings, where their meaning does not matter.
+// A byte that is not UTF-8 becomes U+FFFD. Such bytes stand in comments and strings, where their meaning does not
+// matter.
 std::string source_text(std::string_view bytes);
 
 // The same for a file. Errors: it cannot be read, or is not plain text, such as a word processor's document.

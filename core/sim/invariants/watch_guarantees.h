@@ -31,7 +31,7 @@ struct WatchHistory {
 
 // One stream as its client sees it.
 using Exchange = OneOf<rpc::WatchRequest, rpc::WatchResponse>;
-using Transcript = std::vector<Exchange>;
+using Exchanges = std::vector<Exchange>;
 
 // One watch of a stream, from its creation to its cancel.
 struct WatchRecord {
@@ -47,7 +47,7 @@ struct WatchRecord {
 };
 
 // The watches that were created on the stream; refused ones have no record.
-std::vector<WatchRecord> watches_of(const Transcript& transcript, const std::string& stream_name);
+std::vector<WatchRecord> watches_of(const Exchanges& transcript, const std::string& stream_name);
 
 // Reports whether the event is within the watched keys and passes the watch's filters.
 bool wants(const rpc::WatchCreateRequest& request, const mvccpb::Event& event);

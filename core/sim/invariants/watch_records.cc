@@ -106,7 +106,7 @@ bool in_range(const rpc::WatchCreateRequest& request, BytesView key) {
 
 }  // namespace
 
-std::vector<WatchRecord> watches_of(const Transcript& transcript, const std::string& stream_name) {
+std::vector<WatchRecord> watches_of(const Exchanges& transcript, const std::string& stream_name) {
   TranscriptSplitter splitter(stream_name);
   for (const Exchange& exchange : transcript) {
     visit([&](const auto& message) { splitter.take(message); }, exchange);

@@ -225,8 +225,8 @@ void check_read(const World& world, const std::vector<mvccpb::Event>& events,
 
 // Returns what a watch received, without the artifacts of resuming, such as a new ID. etcd's client resumes a watch
 // that has seen no event at its creation revision, so that revision's events arrive too, or may be compacted by then.
-Transcript transcript_of(const client::Watch& watch) {
-  Transcript out{rpc::WatchRequest(watch.request)};
+Exchanges transcript_of(const client::Watch& watch) {
+  Exchanges out{rpc::WatchRequest(watch.request)};
   if (watch.responses.empty()) return out;
   const bool again = watch.resumed > 0;
   const rpc::WatchResponse& first = *watch.responses.begin();

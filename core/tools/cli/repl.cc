@@ -14,12 +14,12 @@
 #include "platform/system_calls.h"
 #include "platform/terminal.h"
 #include "script/console/password_hashing.h"
-#include "script/console/runs/earlier_meaning.h"
 #include "script/console/shell/command_input.h"
 #include "script/console/shell/password_prompt.h"
 #include "script/console/shell/pipe_filters.h"
 #include "script/console/shell/shell_substitution.h"
 #include "script/console/syntax/completion.h"
+#include "script/console/syntax/earlier_meaning.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
 

@@ -141,8 +141,8 @@ class LabRecord {
 Result<LabRecord> record_of(const Lab& lab, const std::string& file);
 Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string_view bytes);
 
-// Adds other files' records to the one in `file`, which is created if it is missing. Nothing is written unless all can be
-// read. For `student`, see combine_stored().
+// Adds other files' records to the one in `file`, which is created if it is missing. Nothing is written unless all can
+// be read. For `student`, see combine_stored().
 Result<void> add_records(const std::string& file, const std::vector<std::string>& others,
                          const std::string& student);
 

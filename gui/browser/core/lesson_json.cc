@@ -64,7 +64,7 @@ Json prediction_json(const PageSession& session) {
   return out;
 }
 
-Json parts_json(const gui::Lesson& lesson) {
+Json parts_json(const gui::OpenLesson& lesson) {
   const std::vector<bool> done = lesson.engine.done();
   Json out = Json::array();
   for (std::size_t i = 0; i < lesson.engine.lab().parts().size(); ++i) {
@@ -121,7 +121,7 @@ Json controls_json(const gui::LabState& lab) {
 
 // What resume() needs in order to return to this step after a reload.
 Json place_json(PageSession& session) {
-  const gui::Lesson& lesson = *session.lesson();
+  const gui::OpenLesson& lesson = *session.lesson();
   return {{"part", session.lab().part()},
           {"told", lesson.narration_lines.size()},
           {"asks", session.lab().question.has_value()},
@@ -134,7 +134,7 @@ Json lab_state_json(PageSession& session) {
   using State = gui::TaskState::State;
   static constexpr std::array kStates{"free", "open", "done", "undone"};
   session.run_deferred();
-  gui::Lesson& lesson = *session.lesson();
+  gui::OpenLesson& lesson = *session.lesson();
   const gui::LabState& lab = session.lab();
   const gui::TaskState task = lab.task.value_or(gui::TaskState{.state = State::Free});
   const bool is_open = task.state == State::Open || task.state == State::Undone;
@@ -189,7 +189,7 @@ Json grade_json(PageSession& session) {
                      {"most", one.max_points},
                      {"lost", std::move(lost)}});
   }
-  const gui::Lesson& lesson = *session.lesson();
+  const gui::OpenLesson& lesson = *session.lesson();
   // The grade may be that of another edition.
   const auto withheld =
       lesson.engine.lab().in_edition(grade->edition).and_then([&](const auto& lab) {

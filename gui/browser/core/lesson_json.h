@@ -7,8 +7,8 @@
 
 namespace orrery::browser {
 
-// Handles {"do": "open" | "part" | "on" | "answer" | "again" | "show" | "grade" | "add" | "record" | "leave", ...}. Without
-// "do" it only reports. Returns the lab's state, or null if no lab is open.
+// Handles {"do": "open" | "part" | "on" | "answer" | "again" | "show" | "grade" | "add" | "record" | "leave", ...}.
+// Without "do" it only reports. Returns the lab's state, or null if no lab is open.
 nlohmann::json lab_answer(PageSession& session, const nlohmann::json& question);
 
 // Lists the labs.

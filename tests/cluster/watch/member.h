@@ -109,7 +109,7 @@ class History {
 
 struct Client {
   Stream stream;
-  invariants::Transcript transcript;
+  invariants::Exchanges transcript;
   std::vector<rpc::WatchRequest> unread;  // sent, not yet read by the receive loop
 
   // What it received, in order.

@@ -247,7 +247,7 @@ TEST(WatchRecords, ATranscriptIsSplitByWatchIdAndCreation) {
   refused.canceled = true;
   WatchResponse canceled = response(0, 5);
   canceled.canceled = true;
-  const Transcript transcript = {
+  const Exchanges transcript = {
       rpc::WatchRequest(create_from(0)),
       rpc::WatchRequest(create_from(-1)),
       rpc::WatchRequest(create_from(5)),

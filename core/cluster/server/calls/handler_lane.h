@@ -7,7 +7,8 @@
 //   write_call        writes/write_call.cc              Admit -> Propose -> WaitApply -> Answer
 //   read_call         reads/serve_read.cc               Admit -> [WaitRead] -> Serve -> Answer
 //   renew_call        leases/lease_renewal.cc           Admit -> Renew -> Refresh -> Answer
-//   login_call        auth/auth_calls.cc                Admit -> WaitRead -> CheckPassword -> a write -> Confirm -> Answer
+//   login_call        auth/auth_calls.cc                Admit -> WaitRead -> CheckPassword -> a write
+//                                                       -> Confirm -> Answer
 //   auth_call         auth/auth_calls.cc                users and roles
 //   lease_query_call  leases/lease_calls.cc             a lease's time to live, and the list of leases
 //   cluster_call      membership/cluster_calls.cc       the members

@@ -1,8 +1,9 @@
 // The compact lane is the goroutine that deletes old records, after a compaction request has been applied.
 //
-// Applying the request only moves the compaction revision, and queues a job (maintenance/apply_compaction.cc). The deleting
-// is left to this lane, because it needs the batch tx lock, which every write needs too. Holding that lock for a
-// million records would stop the member for seconds. So the lane works in batches, and lets writes through in between:
+// Applying the request only moves the compaction revision, and queues a job (maintenance/apply_compaction.cc). The
+// deleting is left to this lane, because it needs the batch tx lock, which every write needs too. Holding that lock for
+// a million records would stop the member for seconds. So the lane works in batches, and lets writes through in
+// between:
 //
 //   for each job:
 //     IndexPass   compact the key index, which tells us the records to keep

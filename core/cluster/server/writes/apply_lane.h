@@ -150,7 +150,8 @@ std::string_view to_text(ApplyLane::Phase phase);
 // Runs one phase, and returns the next.
 ApplyLane::Phase apply_loop(Context& context, ApplyLane& lane);
 Readiness apply_readiness(const ConstContext& context);
-// Reports whether the lane's next phase must wait until no read transaction is open (simulator/locks.h). A put's never does.
+// Reports whether the lane's next phase must wait until no read transaction is open (simulator/locks.h). A put's never
+// does.
 bool needs_store_lock(const ApplyLane& lane);
 
 }  // namespace orrery::server

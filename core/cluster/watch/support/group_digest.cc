@@ -1,4 +1,5 @@
-// A saved run is checked against the digests of its worlds. In those, the interval tree counts as a struct's only field.
+// A saved run is checked against the digests of its worlds. In those, the interval tree counts as a struct's only
+// field.
 #include "base/digest.h"
 #include "watch/group.h"
 

@@ -36,7 +36,7 @@ orrery_library(console
     shell/shell_input.cc shell/shell_pipeline.cc shell/shell_prompt.cc shell/shell_substitution.cc
     shell/transcript_reader.cc
     syntax/forbidden_commands.cc
-    show/etcd_assertions.cc show/known_messages.cc show/history_terms.cc syntax/misplaced_flags.cc runs/earlier_meaning.cc
+    show/etcd_assertions.cc show/known_messages.cc show/history_terms.cc syntax/misplaced_flags.cc syntax/earlier_meaning.cc
   USES base proto disk wal backend auth mvcc watch datadir external_node sim invariants narration trace why question explain result language etcdctl client rule_catalog plain_code
     code_outline flow debugger)
 

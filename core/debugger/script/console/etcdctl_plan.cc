@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "base/text.h"
-#include "script/console/runs/earlier_meaning.h"
 #include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/command_table.h"
+#include "script/console/syntax/earlier_meaning.h"
 #include "script/etcdctl/formats.h"
 
 namespace orrery::script {

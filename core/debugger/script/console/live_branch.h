@@ -1,5 +1,5 @@
-// LiveBranch tracks the one branch on which external clients act (serve/server/debugger_api_server.h), and the responses
-// that wait for them. They always act at its tip, wherever the cursor is.
+// LiveBranch tracks the one branch on which external clients act (serve/server/debugger_api_server.h), and the
+// responses that wait for them. They always act at its tip, wherever the cursor is.
 #pragma once
 
 #include <optional>

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "compat/legacy/legacy_model.h"
 #include "compat/safety_rule_table.h"
-#include "script/console/runs/earlier_meaning.h"
+#include "script/console/syntax/earlier_meaning.h"
 #include "script/language/text/scanner.h"
 #include "server/startup/server_flags.h"
 #include "sim/external_node/go_raft.h"

@@ -24,7 +24,8 @@ std::string first_text(const script::Outcome& outcome, script::Piece::Kind kind)
   return found == outcome.pieces.end() ? "" : found->text.substr(0, found->text.find('\n'));
 }
 
-// The member that the word `leader` stands for, if that is the first expression in the command's arguments. Otherwise 0.
+// The member that the word `leader` stands for, if that is the first expression in the command's arguments. Otherwise
+// 0.
 std::uint32_t leader_named_in(const script::CommandBody& body, const sim::World& world) {
   const auto* plain = get_if<script::PlainCommand>(&body);
   const auto names_leader = [](const script::Capture& one) {

@@ -21,7 +21,8 @@
 // A member that is paused or cut off refuses nothing and closes nothing. A new connection to it stays in Connecting,
 // so requests avoid it. But one that is already Ready stays so, and keeps getting requests until a ping times out, 16 s
 // after the last sign of life. A cut can show sooner. If TCP gets no acknowledgment for something that the client has
-// written, the kernel closes the connection 6 s later. That never happens with a paused member, whose kernel still runs.
+// written, the kernel closes the connection 6 s later. That never happens with a paused member, whose kernel still
+// runs.
 //
 // The simulated network has no messages for handshakes and pings. The client looks up their outcome (MemberReach, in
 // process.h), and so needs no step for a dial that nothing is waiting for. A request that has to wait for a closed port

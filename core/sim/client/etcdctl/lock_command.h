@@ -1,5 +1,5 @@
-// What `etcdctl lock` and `etcdctl elect` do around the recipe in concurrency/lock_program.cc: what they print, and when
-// they look at their session. A program that is not etcdctl is more careful with its session.
+// What `etcdctl lock` and `etcdctl elect` do around the recipe in concurrency/lock_program.cc: what they print, and
+// when they look at their session. A program that is not etcdctl is more careful with its session.
 //   from: etcd etcdctl/ctlv3/command (lock_command.go, elect_command.go)
 #pragma once
 

@@ -34,7 +34,8 @@ std::vector<std::string> last_words(const LabOptions& options, const course::Lab
   return out;
 }
 
-// The lab as it was for the attempt that a grade report refers to: in its edition, its student's variant and its release.
+// The lab as it was for the attempt that a grade report refers to: in its edition, its student's variant and its
+// release.
 Result<course::LabProgress> graded_course(const LabOptions& options,
                                           const course::LabRecord& record) {
   auto course = course::LabProgress::open(options.what);

@@ -29,4 +29,4 @@ else()
   message(STATUS "The debugger will not run students' C++ functions: that needs 64-bit Linux, libstdc++ and ld --wrap")
 endif()
 
-orrery_add_on(function_grader EXTENDS gui SOURCES function_grader_add_on.cc USES function_grader)
+orrery_add_on(function_grader EXTENDS gui SOURCES add_on/function_grader_add_on.cc USES function_grader)

@@ -26,8 +26,8 @@ std::string error_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
   return reply ? reply->trouble : reply.error().detail;
 }
 
-// Replays the member's events one at a time, to find the first reply that differs. A difference shows at the next event.
-// Leaves `step` and `error` as they are if this replay happens to agree.
+// Replays the member's events one at a time, to find the first reply that differs. A difference shows at the next
+// event. Leaves `step` and `error` as they are if this replay happens to agree.
 void find_first_difference(sim::Timeline& run, const std::vector<std::size_t>& answers,
                            std::uint32_t no, const ProgramHost& host, std::size_t& step,
                            std::string& error) {

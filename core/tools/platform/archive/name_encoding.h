@@ -17,7 +17,8 @@ struct ArchiveName {
   bool is_escaped = false;
 };
 
-// A short name in a code page can happen to be valid UTF-8, so the caller says whether another name of the archive is not.
+// A short name in a code page can happen to be valid UTF-8, so the caller says whether another name of the archive is
+// not.
 ArchiveName decoded_name(const std::string& bytes, bool has_foreign_sibling = false);
 bool is_utf8_name(const std::string& bytes);
 

@@ -101,7 +101,7 @@ Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const L
     return failed("create a pipe for", argv.front());
   }
   // A forgotten breakpoint() would read the requests as debugger commands.
-  ChildEnvironment environment(paths.is_anywhere() ? Variables::All : Variables::Listed, paths.own,
+  ChildEnvironment environment(paths.is_anywhere() ? Inherited::All : Inherited::Listed, paths.own,
                                {"PYTHONBREAKPOINT=0"});
   const std::uint64_t max_tasks = task_limit();
   auto process = Child::start(argv, [&] {

@@ -18,10 +18,10 @@ constexpr std::string_view kListedVariables =
 
 }  // namespace
 
-ChildEnvironment::ChildEnvironment(Variables variables, const std::string& home,
+ChildEnvironment::ChildEnvironment(Inherited variables, const std::string& home,
                                    std::vector<std::string> settings)
     : settings_(std::move(settings)) {
-  const bool has_all = variables == Variables::All && !is_working_within();
+  const bool has_all = variables == Inherited::All && !is_working_within();
   if (!has_all) settings_.push_back("HOME=" + (home.empty() ? "/nonexistent" : home));
   const auto listed = split_fields(kListedVariables);
   // The first of two settings counts.

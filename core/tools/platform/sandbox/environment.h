@@ -8,7 +8,7 @@
 
 namespace orrery::platform {
 
-enum class Variables : std::uint8_t {
+enum class Inherited : std::uint8_t {
   Listed,  // a fixed list of those that compilers and runtimes need
   All,     // for the user's own program; within do_within(), it is the list as well
 };
@@ -17,7 +17,7 @@ enum class Variables : std::uint8_t {
 class ChildEnvironment {
  public:
   // With the list, HOME is `home`, or a path that does not exist. `settings`, as NAME=VALUE, override the rest.
-  ChildEnvironment(Variables variables, const std::string& home,
+  ChildEnvironment(Inherited variables, const std::string& home,
                    std::vector<std::string> settings = {});
   ChildEnvironment(const ChildEnvironment&) = delete;
   ChildEnvironment& operator=(const ChildEnvironment&) = delete;

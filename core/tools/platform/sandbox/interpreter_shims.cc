@@ -41,7 +41,7 @@ bool is_shim(std::string_view file) {
 }
 
 // The interpreter is a trusted system program, and may be slow on a busy machine.
-constexpr Limits kShimLimits{.cpu_ms = 20'000, .idle_ms = 60'000, .variables = Variables::All};
+constexpr Limits kShimLimits{.cpu_ms = 20'000, .idle_ms = 60'000, .variables = Inherited::All};
 
 Result<Ended> ask_shim(const std::string& file, const Question& question,
                        const std::string& directory) {

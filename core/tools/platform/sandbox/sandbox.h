@@ -22,7 +22,7 @@ struct Limits {
   std::uint64_t written = std::uint64_t{1} << 30U;   // the largest file that it may write
   std::uint64_t printed = std::uint64_t{64} * 1024;  // bytes
   std::uint64_t processes = 256;                     // of a build step, at one time
-  Variables variables = Variables::Listed;
+  Inherited variables = Inherited::Listed;
 };
 
 enum class ProcessEnd : std::uint8_t {

@@ -2,7 +2,8 @@
 // real members.
 //
 // The binary under test stands for one minor version: its own if the script uses that, and otherwise the one that the
-// cluster begins with. Any other minor version, and any start that names a patch release, runs the release that the script names.
+// cluster begins with. Any other minor version, and any start that names a patch release, runs the release that the
+// script names.
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
-// RealClient sends requests to real members by clientv3's rules (sim/client/connections/retry.h has their table). A request
-// waits until an endpoint is ready. If its member is unavailable or the connection breaks, it is sent again only if
-// that is harmless, so a write is sent at most once.
+// RealClient sends requests to real members by clientv3's rules (sim/client/connections/retry.h has their table). A
+// request waits until an endpoint is ready. If its member is unavailable or the connection breaks, it is sent again
+// only if that is harmless, so a write is sent at most once.
 //   limits: a call notices a dead connection only by its deadline. A stream also notices it by a ping.
 //   from: etcd client/v3 (retry_interceptor.go, retry.go)
 #pragma once

@@ -16,7 +16,7 @@
 #include "script/console/fault_actions.h"
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
-#include "script/console/runs/earlier_meaning.h"
+#include "script/console/syntax/earlier_meaning.h"
 #include "sim/armed_crash.h"
 
 namespace orrery::script {

@@ -1,5 +1,5 @@
-// Takes the plaintext passwords out of a run that others will read. Only a simulated etcd 3.4 has any, because it writes
-// them to its log. The run is replayed with other passwords of the same length, so it takes the same steps.
+// Takes the plaintext passwords out of a run that others will read. Only a simulated etcd 3.4 has any, because it
+// writes them to its log. The run is replayed with other passwords of the same length, so it takes the same steps.
 #pragma once
 
 #include <string>

@@ -1,8 +1,8 @@
 #include "script/console/syntax/as_etcdctl.h"
 
 #include "compat/legacy/legacy_model.h"
-#include "script/console/runs/earlier_meaning.h"
 #include "script/console/syntax/command_table.h"
+#include "script/console/syntax/earlier_meaning.h"
 
 namespace orrery::script {
 

@@ -1,5 +1,5 @@
 // Marks the commands that follow etcdctl's own logic and output. Every client command is marked when it is submitted,
-// except in an old run (runs/earlier_meaning.h), where only a line that begins with `etcdctl` is. So the parser marks
+// except in an old run (syntax/earlier_meaning.h), where only a line that begins with `etcdctl` is. So the parser marks
 // such a line, and it is written with its prefix.
 #pragma once
 

@@ -30,7 +30,7 @@ struct PlainCommand {
   friend bool operator==(const PlainCommand& a, const PlainCommand& b);
 };
 
-// What a line says about --exact. Its absence has had two meanings (runs/earlier_meaning.h).
+// What a line says about --exact. Its absence has had two meanings (syntax/earlier_meaning.h).
 enum class ExactFlag : std::uint8_t { Absent, On, Off };
 
 // The `cluster` command, which starts a new world.

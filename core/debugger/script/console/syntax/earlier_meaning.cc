@@ -1,4 +1,4 @@
-#include "script/console/runs/earlier_meaning.h"
+#include "script/console/syntax/earlier_meaning.h"
 
 #include "compat/release.h"
 #include "script/console/syntax/as_etcdctl.h"

@@ -30,7 +30,7 @@ class Stepper {
   // the milliseconds until the next tick, or nothing when Play must stop: at a breakpoint, on an error, or at `end`.
   std::optional<int> play_tick(std::size_t end = SIZE_MAX);
   PlayPace& play_pace() { return play_pace_; }
-  // Echoes the new steps that Play has made quietly.
+  // Prints Play's unreported steps to the console.
   void end_play();
 
   // Returns to where the cursor was before the last action, even on another branch or in the previous run.

@@ -51,7 +51,7 @@ bool RandomRun::settled() {
   for (const auto& [no, client] : world_.clients()) {
     for (const auto& [number, open] : client->open_calls()) {
       // A watch at an endpoint that is gone for good knocks there for ever.
-      if (client->calls().find(number)->watches_on == 0) return false;
+      if (client->calls().find(number)->login_for_watch == 0) return false;
     }
   }
   const server::VolatileState* leader = leading(world_);
@@ -102,7 +102,7 @@ std::string RandomRun::standing() const {
 std::string RandomRun::why_unsettled() const {
   for (const auto& [no, client] : world_.clients()) {
     for (const auto& [number, open] : client->open_calls()) {
-      if (client->calls().find(number)->watches_on != 0) continue;
+      if (client->calls().find(number)->login_for_watch != 0) continue;
       const client::Call& call = *client->calls().find(number);
       return text(
                  "c{} waits for `{}` ({}): call {} of program {} at n{}, attempt {}, logging in "

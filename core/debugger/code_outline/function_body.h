@@ -14,7 +14,8 @@ namespace orrery::code_outline {
 
 struct FunctionHead {
   std::string name;
-  std::size_t first = 0;       // these three are tokens
+  // Indexes into the tokens.
+  std::size_t first = 0;
   std::size_t parameters = 0;  // the opening parenthesis; 0 for a lambda without one
   std::size_t brace = 0;
   std::string result_type = {};  // empty if it is void or deduced
@@ -27,7 +28,8 @@ struct FileFacts {
   const FileTypes& types;
 };
 
-// For the outline's last function. If it cannot be sure of the body, it only marks that function as NotUnderstood.
+// Adds the body's statements and probes to the outline's last function. If it cannot be sure of the body, it only marks
+// that function as NotUnderstood.
 void add_function_body(const FileFacts& file, const FunctionHead& head, Outline& outline);
 
 // The tokens [begin, end) as a type that can be written again in the body; empty if they are not one.

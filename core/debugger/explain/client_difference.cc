@@ -113,10 +113,10 @@ void add_call_differences(const client::Client& here, const client::Client& ther
                           std::vector<RankedDifference>& out) {
   std::multimap<std::string, const client::Call*> twins;
   for (const auto& [number, call] : there.calls()) {
-    if (call.program == 0 && call.watches_on == 0) twins.emplace(short_line(call.line), &call);
+    if (call.program == 0 && call.login_for_watch == 0) twins.emplace(short_line(call.line), &call);
   }
   for (const auto& [number, call] : here.calls()) {
-    if (call.program != 0 || call.watches_on != 0) continue;
+    if (call.program != 0 || call.login_for_watch != 0) continue;
     const auto twin = twins.lower_bound(short_line(call.line));
     if (twin == twins.end() || twin->first != short_line(call.line)) continue;
     if (auto found = ranked_difference(call, *twin->second)) {

@@ -100,7 +100,7 @@ client::BeginWatch* with_watch_option(client::ClientCommand& command, std::strin
 // Root's last login, or else the password of `user add root`, with the option that gives it on a line.
 std::optional<std::pair<client::Login, std::string>> root_login(const sim::World& world) {
   const FoundCall login = last_call(world, [](const client::Call& call) {
-    return call.login.name == "root" && call.program == 0 && call.watches_on == 0 &&
+    return call.login.name == "root" && call.program == 0 && call.login_for_watch == 0 &&
            !call.auth.has_failed;
   });
   const FoundCall creation = last_call(world, [](const client::Call& call) {

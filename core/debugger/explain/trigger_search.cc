@@ -21,6 +21,7 @@ std::string without_text(std::string_view name, const OutcomeCheck& check) {
   return text("Without {}, {}.", name, check.clause);
 }
 
+// Delta debugging: replays the run without groups of commands, and keeps those that the outcome needs.
 class TriggerSearch {
  public:
   TriggerSearch(Trials& trials, const std::vector<Intervention>& candidates)
@@ -49,7 +50,7 @@ class TriggerSearch {
   }
 
   Candidates first_guess(const std::vector<std::size_t>& suspects) {
-    if (is_same(with_only({}))) return {};
+    if (is_same(with_only({}))) return {};  // it happens without any of the commands
     Candidates suspected;
     for (const std::size_t one : all_) {
       const auto is_its = [&](std::size_t step) { return candidates_[one].has_step(step); };
@@ -59,7 +60,7 @@ class TriggerSearch {
   }
 
   // Leaves out groups of this size, the latest first, because their replays are the shortest.
-  bool removes_groups(Candidates& kept, std::size_t size) {
+  bool try_removing_groups(Candidates& kept, std::size_t size) {
     const std::vector<std::size_t> order(kept.rbegin(), kept.rend());
     for (std::size_t at = 0; at < order.size(); at += size) {
       Candidates rest = kept;
@@ -71,8 +72,8 @@ class TriggerSearch {
 
   // requires: the outcome is the same with only `kept`
   Candidates minimized(Candidates kept) {
-    for (std::size_t size = kept.size() / 2; size > 1; size /= 2) removes_groups(kept, size);
-    while (removes_groups(kept, 1)) {
+    for (std::size_t size = kept.size() / 2; size > 1; size /= 2) try_removing_groups(kept, size);
+    while (try_removing_groups(kept, 1)) {
     }
     return kept;
   }

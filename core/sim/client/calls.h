@@ -53,9 +53,9 @@ struct Call {
   rpc::Request request;
   Login login = {};
   std::uint64_t process = 0;
-  std::uint64_t program = 0;     // the program that made the call; 0 = the user
-  std::uint64_t watches_on = 0;  // the watch that the token is for; 0 = none
-  bool is_keep_alive = false;    // it belongs to its program's keep-alive stream
+  std::uint64_t program = 0;          // the program that made the call; 0 = the user
+  std::uint64_t login_for_watch = 0;  // the watch that the token is for; 0 = none
+  bool is_keep_alive = false;         // it belongs to its program's keep-alive stream
 
   // -- Connections and retries
   std::vector<std::uint32_t> endpoints;  // those that it may use; empty = all
@@ -104,7 +104,7 @@ struct Call {
     f("endpoints", endpoints), f("each", each), f("parts", parts), f("asked", asked);
     f("attempts", attempts), f("auxiliary", auxiliary), f("alarms", alarms), f("login", login);
     f("logging_in", auth.is_pending), f("token", auth.token), f("login_failed", auth.has_failed);
-    f("watches_on", watches_on), f("program", program), f("invoked", invoked);
+    f("login_for_watch", login_for_watch), f("program", program), f("invoked", invoked);
     f("deadline", deadline), f("returned", returned), f("answer", answer), f("chunks", chunks);
     if (!hashes_all) return;
     f("process", process), f("is_keep_alive", is_keep_alive), f("progress", progress);

@@ -92,7 +92,7 @@ void on_connection_reset(ClientContext& context, std::uint32_t from,
                          const server::ConnectionReset& /*reset*/) {
   close_watch_connection(context, from);
   for (const std::uint64_t number : running_processes(context.client)) {
-    connection_lost(context, number, note_reset(context, context.process(number), from));
+    connection_lost(context, number, record_reset(context, context.process(number), from));
     look_at_endpoints(context, number);
   }
   poll_connection_lost(context, from);
@@ -264,7 +264,7 @@ const Watch* Client::find_watch(std::string_view name) const {
 }
 
 const Watch* Client::watch_on(std::uint64_t stream) const {
-  const std::vector<std::uint64_t> all = watches_on(state_, stream);
+  const std::vector<std::uint64_t> all = login_for_watch(state_, stream);
   return all.empty() ? nullptr : state_.watches.find(all.front());
 }
 

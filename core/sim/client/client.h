@@ -26,8 +26,13 @@
 //   the keep-alive  opens a new stream at n2 after half a second. The lease is safe if n2 answers within its TTL.
 //   the connection  to n1 is dialed again after 1 s, then after 1.6 s, 2.56 s, and so on.
 //
-// Each of these choices is recorded with its reason (decision.h). Read the layers from the bottom up. This header is
-// the interface to the simulator, and client.cc hands each event to its layer.
+// Each of these choices is recorded with its reason (decision.h). This header is the interface to the simulator, and
+// client.cc hands each event to its layer. To begin, follow one put down the layers and up again:
+//
+//   etcdctl/command.cc          begin            gives the command its deadline, and calls open_call
+//   connections/unary_call.cc   send_call        chooses an endpoint, and sends the request
+//                               on_call_answer   retries, or passes the last attempt's answer to conclude
+//   etcdctl/compound_calls.cc   take_response    sends the command's next request, or finishes it
 //
 //   invariant: a call's timestamps and response never change once set, so calls() is the client's history.
 //   from: etcd client/v3 (client.go, retry_interceptor.go, watch.go, lease.go, concurrency); grpc-go clientconn.go

@@ -120,9 +120,9 @@ Result<void> grade_trials(LabProgress& course, PartGrade& out) {
   std::size_t caught = 0;
   for (const TrialResult& one : *verdicts) {
     out.max_points += one.trial.is_bad ? 1U : 0U;
-    caught += one.trial.is_bad && one.is_just() ? 1U : 0U;
-    accused += one.trial.is_bad || one.is_just() ? 0U : 1U;
-    if (one.is_just()) continue;
+    caught += one.trial.is_bad && one.is_correct() ? 1U : 0U;
+    accused += one.trial.is_bad || one.is_correct() ? 0U : 1U;
+    if (one.is_correct()) continue;
     out.lost.push_back(
         {one.trial.is_bad
              ? text("Expected an invariant to be violated in a run in which {}, but none was.",

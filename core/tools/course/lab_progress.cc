@@ -87,14 +87,14 @@ Result<LabProgress> LabProgress::open_as_in(std::string_view release, std::strin
   out.keeps_earned_points_ = model > server::server_model_of("0.4.5");
   out.variation_ = variation;
   out.file_ = *file;
-  out.worlds_ = student_in(*file).value_or(std::string(student));
+  out.variant_student_ = student_in(*file).value_or(std::string(student));
   return out;
 }
 
 Result<LabProgress> LabProgress::in_edition(std::uint32_t edition) const {
   if (edition == edition_) return *this;
   const auto script = edition_script(file_, edition);
-  return script ? open(*script, worlds_) : fail(script.error());
+  return script ? open(*script, variant_student_) : fail(script.error());
 }
 
 Result<void> LabProgress::begin(std::size_t part, const ShowScene& show) {
@@ -114,28 +114,28 @@ Result<void> LabProgress::show_all(const ShowScene& show) {
 
 Result<void> LabProgress::approach(std::size_t part) {
   check(part < parts_.size(), "the lab has the part");
-  const ScriptPlayer& farthest = way_ ? *way_ : stage_;
+  const ScriptPlayer& farthest = solution_ ? *solution_ : part_start_;
   // A script that stopped at an error restarts, so that it reports the error again.
   ScriptPlayer stage = part > part_ && !farthest.done() ? farthest : script_;
   if (const auto played = stage.skip_to(parts_[part].lines.first); !played) return played;
-  stage_ = std::move(stage);
-  way_.reset();
+  part_start_ = std::move(stage);
+  solution_.reset();
   part_ = part;
-  hand_over(stage_);
+  copy_to_student(part_start_);
   return {};
 }
 
 bool LabProgress::has_next_scene() const {
-  const ScriptPlayer& shown = way_ ? *way_ : stage_;
-  return !shown.done() && shown.position() < (way_ ? way_end_ : parts_[part_].lines.turn);
+  const ScriptPlayer& shown = solution_ ? *solution_ : part_start_;
+  return !shown.done() && shown.position() < (solution_ ? way_end_ : parts_[part_].lines.turn);
 }
 
 bool LabProgress::is_task_next() const {
   // A question below the task needs the room that the passage would have.
-  if (way_ || parts_[part_].questions.has_one_below_task) return false;
+  if (solution_ || parts_[part_].questions.has_one_below_task) return false;
   const auto commands = commands_of(script_.script());
   bool has_task = false;
-  for (std::size_t at = stage_.position(); at < parts_[part_].lines.turn; ++at) {
+  for (std::size_t at = part_start_.position(); at < parts_[part_].lines.turn; ++at) {
     const script::CommandBody& body = commands[at]->body;
     has_task = has_task || is_command(body, {"task"});
     const bool is_check =
@@ -147,27 +147,27 @@ bool LabProgress::is_task_next() const {
 
 bool LabProgress::is_answer_shown_before_task() const {
   const auto commands = commands_of(script_.script());
-  for (std::size_t at = stage_.position(); at < parts_[part_].lines.turn; ++at) {
+  for (std::size_t at = part_start_.position(); at < parts_[part_].lines.turn; ++at) {
     if (is_command(commands[at]->body, {"reveal"})) return true;
   }
   return false;
 }
 
 void LabProgress::begin_way(std::size_t until) {
-  way_ = stage_;
+  solution_ = part_start_;
   way_end_ = until;
 }
 
 Result<std::optional<LabScene>> LabProgress::next_scene() {
   if (!has_next_scene()) return std::optional<LabScene>();
-  ScriptPlayer& shown = way_ ? *way_ : stage_;
+  ScriptPlayer& shown = solution_ ? *solution_ : part_start_;
   LabScene scene = shown.next();
   if (scene.outcome.error) return fail(*scene.outcome.error);
-  hand_over(shown);
+  copy_to_student(shown);
   return std::optional(std::move(scene));
 }
 
-void LabProgress::hand_over(const ScriptPlayer& play) {
+void LabProgress::copy_to_student(const ScriptPlayer& play) {
   const Capabilities of_student = student_.capabilities();
   student_ = play.session();
   student_.grant(of_student);
@@ -179,17 +179,17 @@ void LabProgress::hand_over(const ScriptPlayer& play) {
 
 void LabProgress::grant_script(const Capabilities& capabilities) {
   script_.session().grant(capabilities);
-  stage_.session().grant(capabilities);
+  part_start_.session().grant(capabilities);
 }
 
 void LabProgress::set_look_up(const script::Interpreter::LookUp& look_up) {
   script_.session().interpreter().set_look_up(look_up);
-  stage_.session().interpreter().set_look_up(look_up);
+  part_start_.session().interpreter().set_look_up(look_up);
   student_.interpreter().set_look_up(look_up);
 }
 
 script::Outcome LabProgress::again() {
-  const sim::Timeline& there = stage_.session().interpreter().timeline();
+  const sim::Timeline& there = part_start_.session().interpreter().timeline();
   const std::string branch = there.branches()[there.branch()].name;
   script::Outcome outcome;
   for (const std::string& line : {"switch " + branch, text("jump {}", there.position())}) {
@@ -202,7 +202,7 @@ script::Outcome LabProgress::again() {
     return outcome;
   }
   // Another world was begun meanwhile.
-  hand_over(stage_);
+  copy_to_student(part_start_);
   return {};
 }
 
@@ -212,7 +212,7 @@ Result<void> LabProgress::show_way(const ShowScene& show) {
 }
 
 void LabProgress::answer(const std::string& answer_text) {
-  for (FileSession* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
+  for (FileSession* one : {&(solution_ ? *solution_ : part_start_).session(), &student_}) {
     (void)one->interpreter().question().answer(one->interpreter(), answer_text);
   }
 }
@@ -232,7 +232,7 @@ std::vector<std::string> LabProgress::closing_text() const {
 }
 
 std::vector<std::string> LabProgress::over_limits() const {
-  const std::size_t from = stage_.session().interpreter().timeline().position();
+  const std::size_t from = part_start_.session().interpreter().timeline().position();
   std::vector<std::string> out;
   for (const Limit& limit : parts_[part_].task.limits) {
     std::string over = over_limit(limit, student_.interpreter(), from, rule_);
@@ -252,15 +252,17 @@ const Result<std::vector<TrialResult>>& LabProgress::verdicts() {
 }
 
 std::string LabProgress::as_at_start(const std::string& answer_text) {
-  return fill_in_values(stage_.session().interpreter(), answer_text).value_or(answer_text);
+  return fill_in_values(part_start_.session().interpreter(), answer_text).value_or(answer_text);
 }
 
 std::vector<TaskCondition> LabProgress::conditions() {
   const Part& part = parts_[part_];
   std::vector<TaskCondition> out;
   for (const TaskGoal& written : part.task.goals()) {
-    const auto goal =
-        student_.interpreter().task().as_begun(written.condition).value_or(written.condition);
+    const auto goal = student_.interpreter()
+                          .task()
+                          .with_start_values(written.condition)
+                          .value_or(written.condition);
     if (!written.name.empty()) {
       out.push_back({.expression = goal, .name = as_at_start(written.name)});
       continue;
@@ -280,7 +282,7 @@ std::vector<GoalCondition> LabProgress::checklist() {
   }
   if (part.task.is<InvariantTask>() && verdicts())
     out.push_back({score_of(*verdicts()), is_reached()});
-  const std::size_t from = stage_.session().interpreter().timeline().position();
+  const std::size_t from = part_start_.session().interpreter().timeline().position();
   for (const Limit& limit : part.task.limits) {
     out.push_back({to_text(limit), over_limit(limit, student_.interpreter(), from, rule_).empty()});
   }
@@ -316,7 +318,7 @@ std::vector<std::string> LabProgress::violated(const script::Expression& conditi
   std::vector<std::string> out = run.monitor().violated(run.timeline(), condition);
   // The interpreter also counts an `always` that fails after the cursor, but a try that was taken back must not block
   // the goal.
-  const bool is_students = stage_.session().interpreter().monitor().user_violations() == 0;
+  const bool is_students = part_start_.session().interpreter().monitor().user_violations() == 0;
   if (is_students && std::ranges::count(out, "always") > 0 &&
       !violates_always_since(run, setup().position()))
     std::erase(out, "always");
@@ -346,9 +348,9 @@ std::string LabProgress::left_undone() {
                                            : "";
 }
 
-// What held there was the script's doing, as long as the student does nothing else in its place.
+// True if the student has only rewound into the script's setup. What holds there earns them nothing.
 bool LabProgress::stands_before_turn() const {
-  const script::Interpreter& stage = stage_.session().interpreter();
+  const script::Interpreter& stage = part_start_.session().interpreter();
   const script::Interpreter& run = student_.interpreter();
   return run.timelines() == stage.timelines() &&
          run.timeline().branch() == stage.timeline().branch() &&
@@ -360,12 +362,12 @@ bool LabProgress::is_reached() {
   const Part& part = parts_[part_];
   if (part.task.is<UncheckedTask>()) return false;
   if (part.task.is<InvariantTask>())
-    return verdicts() && std::ranges::all_of(*verdicts(), &TrialResult::is_just);
+    return verdicts() && std::ranges::all_of(*verdicts(), &TrialResult::is_correct);
   const auto& posed = run.question().posed();
   if (part.questions.has_one_below_task ? !posed || !posed->answer : stands_before_turn())
     return false;
   return std::ranges::all_of(part.task.goals(), [&](const TaskGoal& written) {
-    const auto goal = run.task().as_begun(written.condition);
+    const auto goal = run.task().with_start_values(written.condition);
     return goal && holds(*goal);
   });
 }

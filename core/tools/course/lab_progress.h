@@ -57,7 +57,7 @@ class LabProgress {
   // The lab's script, and the student whose variant this is (for a starter package, its recipient). An empty student
   // means the unvaried lab.
   const std::string& file() const { return file_; }
-  const std::string& worlds() const { return worlds_; }
+  const std::string& worlds() const { return variant_student_; }
   const script::Script& whole_script() const { return script_.script(); }
   // What differs from the lab as it is written.
   const Variation& variation() const { return variation_; }
@@ -133,7 +133,7 @@ class LabProgress {
 
   FileSession& session() { return student_; }
   // The run of the part's setup, as far as it has been shown.
-  const sim::Timeline& setup() const { return stage_.session().interpreter().timeline(); }
+  const sim::Timeline& setup() const { return part_start_.session().interpreter().timeline(); }
 
   // Sets the capabilities of the lab's script, which has none otherwise. The student's session keeps its own.
   void grant_script(const Capabilities& capabilities);
@@ -144,22 +144,22 @@ class LabProgress {
  private:
   LabProgress(ScriptPlayer script, std::string title, std::vector<Part> parts)
       : script_(script),
-        stage_(std::move(script)),
+        part_start_(std::move(script)),
         title_(std::move(title)),
         parts_(std::move(parts)) {}
 
   Result<void> show_all(const ShowScene& show);
   bool stands_before_turn() const;
-  void hand_over(const ScriptPlayer& play);
+  void copy_to_student(const ScriptPlayer& play);
 
-  ScriptPlayer script_;              // the script, paused before its first line
-  ScriptPlayer stage_;               // paused at the start of the current part
-  std::optional<ScriptPlayer> way_;  // the reference solution, as far as shown
+  ScriptPlayer script_;                   // the script, paused before its first line
+  ScriptPlayer part_start_;               // paused at the start of the current part
+  std::optional<ScriptPlayer> solution_;  // the reference solution, as far as shown
   std::size_t way_end_ = 0;
   FileSession student_;
   Variation variation_;
   std::string file_;
-  std::string worlds_;
+  std::string variant_student_;
   std::string title_;
   std::vector<Part> parts_;
   std::size_t part_ = 0;

@@ -26,7 +26,7 @@ struct TrialResult {
   std::string invariant;   // the first one violated; empty = all held
   std::uint64_t step = 0;  // the step that violated it
 
-  bool is_just() const { return trial.is_bad == !invariant.empty(); }
+  bool is_correct() const { return trial.is_bad == !invariant.empty(); }
 };
 
 // The test runs of a part (counted from 0), sorted by name. Empty if the part asks for no invariants. `folder` is the

@@ -39,7 +39,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      proof_(new AnswerReveal(session, this)),
+      answer_reveal_(new AnswerReveal(session, this)),
       place_(new Label(theme, Face::LabelStrong, Color::Muted, this)),
       parts_(new PartsBar(session, theme, this)),
       no_font_(new WrappedLabel(theme, Face::LabelStrong, Color::Text, this)),
@@ -77,7 +77,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   connect(session_, &Session::cursor_moved, this, [this] {
     if (isVisible() && session_->lab().is_open()) show_text(session_->lab());
   });
-  connect(proof_, &AnswerReveal::changed, this, [this] {
+  connect(answer_reveal_, &AnswerReveal::changed, this, [this] {
     refresh();
     show_what_to_do();
   });
@@ -85,8 +85,8 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] {
     if (session_->lab().waits_for_answer() || earlier_->isHidden()) show_what_to_do();
   });
-  spoke_at_ = session_->stand();
-  spoken_ = session_->lab().text_counter;
+  last_passage_at_ = session_->stand();
+  passages_shown_ = session_->lab().text_counter;
   refresh();
   on_events(this, {QEvent::Resize, QEvent::PaletteChange}, [this] { fit(); });
   // A lab can be opened before the guide is visible, as from the command line.
@@ -146,17 +146,18 @@ void Guide::go_on() {
   if (lab.is_over() && lab.has_points) return Q_EMIT result_requested();
   if (lab.waits_for_answer()) return question_->setFocus(Qt::OtherFocusReason);
   const bool ends_lab = lab.has_points && (lab.task || lab.is_part_over) && lab.is_last_part();
-  proof_->watch();
+  answer_reveal_->watch();
   if (ends_lab && session_->lab().is_over()) Q_EMIT result_requested();
 }
 
 void Guide::follow_lab() {
   const OpenLab& lab = session_->lab();
   const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
-  const bool is_new = lab.text_counter != spoken_ || (is_done && !was_done_);
-  if (lab.text_counter != spoken_ || lab.text_counter == 0) spoke_at_ = session_->stand();
+  const bool is_new = lab.text_counter != passages_shown_ || (is_done && !was_done_);
+  if (lab.text_counter != passages_shown_ || lab.text_counter == 0)
+    last_passage_at_ = session_->stand();
   if (lab.text_counter == 0) focused_part_.clear();
-  spoken_ = lab.text_counter;
+  passages_shown_ = lab.text_counter;
   was_done_ = is_done;
   // Start a newly opened lab without waiting for a click.
   if (lab.number != 0 && lab.text_counter == 0) {
@@ -225,8 +226,8 @@ void Guide::refresh() {
   for (QWidget* one : std::initializer_list<QWidget*>{place_, parts_, title_, text_, continue_}) {
     one->setVisible(speaks);
   }
-  const bool is_proven = proof_->is_done();
-  if (is_proven) verdict_->show_verdict(*proof_->answered());
+  const bool is_proven = answer_reveal_->is_done();
+  if (is_proven) verdict_->show_verdict(*answer_reveal_->answered());
   verdict_->setVisible(is_proven);
   // The verdict is read before the passage that follows it, or else below the task's closing text.
   const int verdict_row = was_done_ ? to_do_->indexOf(review_) - 1 : 0;
@@ -234,13 +235,14 @@ void Guide::refresh() {
     to_do_->removeWidget(verdict_);
     to_do_->insertWidget(verdict_row, verdict_);
   }
-  question_->refresh(*proof_);
-  const bool is_expected = proof_->waits_for_operation() && proof_->answered()->answer != 0;
-  task_->refresh(is_expected ? proof_->answered()->text() : QString());
+  question_->refresh(*answer_reveal_);
+  const bool is_expected =
+      answer_reveal_->waits_for_operation() && answer_reveal_->answered()->answer != 0;
+  task_->refresh(is_expected ? answer_reveal_->answered()->text() : QString());
   goal_->refresh();
   hints_->refresh();
   show_background(lab);
-  if (proof_->is_playing()) {
+  if (answer_reveal_->is_playing()) {
     hints_->hide();
     hints_->next()->hide();
     task_->again()->hide();
@@ -274,16 +276,17 @@ void Guide::show_continue(const OpenLab& lab) {
   using Kind = Button::Kind;
   static constexpr std::array kKinds{Kind::Dim, Kind::Plain, Kind::Primary};
   const GuideControls controls = guide_controls(lab);
-  continue_->setEnabled(!proof_->is_playing() && (!lab.is_over() || lab.has_points));
+  continue_->setEnabled(!answer_reveal_->is_playing() && (!lab.is_over() || lab.has_points));
   continue_->set_kind(kKinds.at(static_cast<std::size_t>(controls.onward_emphasis)));
   continue_->set_label(Icon::None, q(controls.onward));
 }
 
 // Shows the lab's text at its own position and during its task, and a cluster summary elsewhere.
 void Guide::show_text(const OpenLab& lab) {
-  const bool is_elsewhere = lab.text_counter != 0 && !lab.task && session_->stand() != spoke_at_;
-  if (proof_->is_playing()) {
-    text_->say(proof_->previous_narration());
+  const bool is_elsewhere =
+      lab.text_counter != 0 && !lab.task && session_->stand() != last_passage_at_;
+  if (answer_reveal_->is_playing()) {
+    text_->say(answer_reveal_->previous_narration());
   } else if (is_elsewhere) {
     text_->say(q(describe_current_state(session_->world())));
     way_back_->setText(phrase("You have left the lab's current step. Continue returns to it."));
@@ -292,10 +295,12 @@ void Guide::show_text(const OpenLab& lab) {
   } else {
     text_->say(lab.narration_text);
   }
-  const bool is_watched = proof_->is_playing() && !proof_->previous_narration().isEmpty();
+  const bool is_watched =
+      answer_reveal_->is_playing() && !answer_reveal_->previous_narration().isEmpty();
   if (is_watched) way_back_->setText(phrase("Watch the cluster. Press any key to skip ahead."));
   text_->setVisible(!text_->source_text().isEmpty());
-  way_back_->setVisible(is_watched || (is_elsewhere && !proof_->is_playing() && !lab.is_over()));
+  way_back_->setVisible(is_watched ||
+                        (is_elsewhere && !answer_reveal_->is_playing() && !lab.is_over()));
 }
 
 void Guide::show_what_to_do() {

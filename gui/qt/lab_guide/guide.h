@@ -27,7 +27,7 @@ class Guide : public QWidget {
  public:
   Guide(Session* session, const Theme* theme, QWidget* parent);
 
-  AnswerReveal& proof() { return *proof_; }
+  AnswerReveal& proof() { return *answer_reveal_; }
   const VerdictCard& verdict() const { return *verdict_; }
   QuestionCard* question() { return question_; }
   GoalCard* goal() { return goal_; }
@@ -69,7 +69,7 @@ class Guide : public QWidget {
 
   Session* session_;
   const Theme* theme_;
-  AnswerReveal* proof_;
+  AnswerReveal* answer_reveal_;
   Label* place_;  // "Lab 1 · Part 2"
   PartsBar* parts_;
   WrappedLabel* no_font_;
@@ -88,9 +88,9 @@ class Guide : public QWidget {
   QVBoxLayout* to_do_ = nullptr;
   QScrollArea* scroll_;
   Button* continue_;
-  CursorPosition spoke_at_;  // where the lab spoke last
-  std::size_t spoken_ = 0;   // how often it had, then
-  QString focused_part_;     // the lab and part whose view has been opened
+  CursorPosition last_passage_at_;  // where the lab spoke last
+  std::size_t passages_shown_ = 0;  // how often it had, then
+  QString focused_part_;            // the lab and part whose view has been opened
   std::size_t hints_shown_ = 0;
   bool was_done_ = false;  // the task
 };

@@ -20,7 +20,7 @@ class InputQueue {
 
   // Whether new input has to wait.
   bool is_holding() const;
-  // Calls `act` now, or else in its turn. Without a label, it is neither listed nor canceled.
+  // Calls `act` now, or else in its turn. Input without a label is left out of labels(), and survives cancel().
   void submit(const QString& label, std::function<void()> act);
   // In its turn, the key goes to the widget that has the focus then, or else to `window`.
   void add_key(const QKeyEvent& key, QWidget* window);

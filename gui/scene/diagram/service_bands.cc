@@ -78,7 +78,7 @@ Diagram call_bands(const BandSource& source) {
   std::vector<std::pair<Nanos, DiagramCell>> calls;
   for (const auto& [no, client] : source.world().clients()) {
     for (const auto& [number, call] : client->calls()) {
-      if (call.program != 0 || call.watches_on != 0) continue;
+      if (call.program != 0 || call.login_for_watch != 0) continue;
       const std::string request = trace::request_text(call.request, leases, source.world());
       calls.emplace_back(
           call.invoked,

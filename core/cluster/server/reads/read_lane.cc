@@ -39,7 +39,7 @@ bool may_ask(const Context& context) {
   const raft::Raft& raft = context.memory.raft;
   const bool alone = raft.is_leader() && raft.cluster().is_singleton();
   const raft::Log& log = raft.log();
-  /// True if the only voter has committed an entry of its own term.
+  /// True if there are other voters, or the only one has committed an entry of its own term.
   return !alone || log.term_or_zero(log.committed()) == raft.term();
 }
 

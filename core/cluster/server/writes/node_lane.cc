@@ -106,7 +106,7 @@ void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message&
   VolatileState& memory = context.memory;
   // A member that reuses another's address receives messages meant for that one, and must drop them.
   const bool is_for_another = message.to != context.member.id();
-  /// Bug #17078: it does not.
+  /// Bug #17078: it accepts messages that are meant for another member.
   if (!context.has_bug(Bug::AcceptMsgForOtherId)) {
     /// Go on only if the message is for this member.
     if (is_for_another) return;

@@ -52,7 +52,7 @@ void forget(std::vector<Landmark>& marks, std::size_t position) {
 
 // Whether the user made this call, as opposed to a client program or an automatic login.
 bool is_own_question(const client::Call& call) {
-  return call.program == 0 && call.watches_on == 0;
+  return call.program == 0 && call.login_for_watch == 0;
 }
 
 // A failed compare is no error, but a check mark would suggest that the transaction did what it was sent for.

@@ -160,7 +160,7 @@ trace::Obstacle WatchInquiry::state() {
 std::string WatchInquiry::explain_failed_login() {
   FoundCall login;
   for (const auto& [number, call] : sim::find_client(inquiry_.world(), topic_.client)->calls()) {
-    if (call.watches_on == topic_.watch) login = {topic_.client, number, &call};
+    if (call.login_for_watch == topic_.watch) login = {topic_.client, number, &call};
   }
   const auto failed =
       login && login.call->auth.has_failed ? follow_failure(inquiry_, login) : std::nullopt;

@@ -225,8 +225,9 @@ WhyTopic topic_of(const trace::TracedRequest& request) {
 }
 
 FoundCall last_call_of_user(const sim::World& world) {
-  return last_call(
-      world, [](const client::Call& call) { return call.program == 0 && call.watches_on == 0; });
+  return last_call(world, [](const client::Call& call) {
+    return call.program == 0 && call.login_for_watch == 0;
+  });
 }
 
 Result<WhyTopic> parse_request(const sim::Timeline& timeline, const std::string& name,

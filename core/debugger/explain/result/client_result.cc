@@ -189,7 +189,7 @@ void add_failed_login(const client::Client& client, const client::Watch& watch, 
   const bool has_no_error = out.kind == ResultKind::Ok || out.kind == ResultKind::Waiting;
   if (watch.state != client::Watch::State::Canceled || !has_no_error) return;
   for (const auto& [number, call] : client.calls()) {
-    if (!call.auth.has_failed || client.watches().find(call.watches_on) != &watch) continue;
+    if (!call.auth.has_failed || client.watches().find(call.login_for_watch) != &watch) continue;
     out.kind = ResultKind::Canceled;
     out.error = call.answer->error->detail;
     out.text = "canceled: " + out.error;

@@ -66,7 +66,7 @@ void RequestLog::observe_call(std::uint32_t client, std::uint64_t number, const 
   if (was == nullptr) {
     TracedRequest& begun = begin_request(client, number, is.request);
     begun.user = is.login.name;
-    begun.is_program = is.program != 0 || is.watches_on != 0;
+    begun.is_program = is.program != 0 || is.login_for_watch != 0;
     calls_[{client, number}] = {.request = begun.no, .step = step_};
   }
   const bool has_ended = is.answer && (was == nullptr || !was->answer);
@@ -80,7 +80,7 @@ void RequestLog::observe_call(std::uint32_t client, std::uint64_t number, const 
   if (was == nullptr || was->asked != is.asked) {
     std::string aside;
     if (!is.auxiliary.empty()) aside = server::name_of(is.auxiliary.front());
-    if (is.auth.is_pending && is.watches_on == 0)
+    if (is.auth.is_pending && is.login_for_watch == 0)
       aside = "log in as " + narration::shown(is.login.name);
     begin_attempt(no, is.via, std::move(aside));
   }

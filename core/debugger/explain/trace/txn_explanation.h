@@ -24,8 +24,8 @@ struct TxnLine {
     Skipped,
     Denied,  // a compare or an operation that the user lacks the permission for
   };
-  int depth =
-      0;  // a nested transaction is a line "txn", followed by its own lines one level deeper
+  // A nested transaction is a line "txn", followed by its own lines one level deeper.
+  int depth = 0;
   Part part = Part::If;
   bool begins_part = false;
   State state = State::Pending;

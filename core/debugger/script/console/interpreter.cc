@@ -102,7 +102,7 @@ Result<void> Interpreter::act(const PlainCommand& command) {
 Result<void> Interpreter::run_row(const PlainCommand& command) {
   const CommandRow& row = *command.row;
   if (row.act != nullptr) {
-    const auto begun = task().as_begun(command.arguments);
+    const auto begun = task().with_start_values(command.arguments);
     return begun ? row.act(*this, *begun) : fail(begun.error());
   }
   if (row.begin != nullptr) return begin(command);

@@ -191,7 +191,7 @@ Result<void> LabQuestion::pose_written(Interpreter& on, const Ask& written) {
   std::vector<Expression*> judges{&ask.query};
   for (Expression& condition : ask.conditions) judges.push_back(&condition);
   for (Expression* one : judges) {
-    auto begun = script::as_begun(*one, WorldTerms(on.world()));
+    auto begun = script::with_start_values(*one, WorldTerms(on.world()));
     if (!begun) return fail(begun.error());
     *one = std::move(*begun);
   }

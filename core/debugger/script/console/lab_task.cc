@@ -9,7 +9,7 @@
 
 namespace orrery::script {
 
-Result<Expression> LabTask::as_begun(const Expression& expression) const {
+Result<Expression> LabTask::with_start_values(const Expression& expression) const {
   const bool asks = std::ranges::any_of(expression.nodes, [](const ExpressionNode& node) {
     return holds_alternative<AtStart>(node.what);
   });
@@ -19,13 +19,13 @@ Result<Expression> LabTask::as_begun(const Expression& expression) const {
                 "an expression in braces can be used only during a lab task, because it stands for "
                 "a value at the task's start");
   }
-  return script::as_begun(expression, WorldTerms(*start_));
+  return script::with_start_values(expression, WorldTerms(*start_));
 }
 
-Result<Arguments> LabTask::as_begun(const Arguments& arguments) const {
+Result<Arguments> LabTask::with_start_values(const Arguments& arguments) const {
   std::vector<Capture> captures = arguments.captures();
   for (Capture& one : captures) {
-    auto begun = as_begun(one.expression);
+    auto begun = with_start_values(one.expression);
     if (!begun) return fail(begun.error());
     one.expression = std::move(*begun);
   }

@@ -22,8 +22,8 @@ class LabTask {
   const std::string& description() const { return description_; }
 
   // Replaces the parts in braces with their values at the task's start.
-  Result<Expression> as_begun(const Expression& expression) const;
-  Result<Arguments> as_begun(const Arguments& arguments) const;
+  Result<Expression> with_start_values(const Expression& expression) const;
+  Result<Arguments> with_start_values(const Arguments& arguments) const;
 
  private:
   std::optional<sim::World> start_;

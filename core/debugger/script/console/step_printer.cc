@@ -49,8 +49,8 @@ void print_program(const client::Program& program, std::size_t known, Outcome& o
 
 // Whether the call is a login that clientv3 makes for a watch's stream, and repeats without a word.
 bool is_silent_login(const client::Client& client, const client::Call& call) {
-  if (call.watches_on == 0) return false;
-  const client::Watch& watch = *client.watches().find(call.watches_on);
+  if (call.login_for_watch == 0) return false;
+  const client::Watch& watch = *client.watches().find(call.login_for_watch);
   if (watch.program != 0) return client.programs().find(watch.program)->style.as_etcdctl;
   return !call.auth.has_failed && (watch.style.as_etcdctl || !watch.endpoints.empty());
 }

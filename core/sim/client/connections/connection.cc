@@ -236,7 +236,7 @@ void note_read(ClientContext& context, std::uint64_t process, std::uint32_t memb
   connection.closes_at.reset();
 }
 
-void note_write(ClientContext& context, std::uint64_t process, std::uint32_t member) {
+void record_write(ClientContext& context, std::uint64_t process, std::uint32_t member) {
   if (server::clients_ignore_acknowledgments(context.settings().model())) return;
   if (!context.client.processes.contains(process)) return;
   Connection& connection = connection_to(context, context.process(process), member);
@@ -244,7 +244,7 @@ void note_write(ClientContext& context, std::uint64_t process, std::uint32_t mem
     connection.unacknowledged_since = context.now();
 }
 
-Setback note_reset(ClientContext& context, Process& process, std::uint32_t member) {
+Setback record_reset(ClientContext& context, Process& process, std::uint32_t member) {
   const auto found = std::ranges::find(process.connections, member, &Connection::member);
   if (found == process.connections.end()) return {Setback::Kind::Refused, member};
   const bool was_ready = found->state == ConnectionState::Ready;

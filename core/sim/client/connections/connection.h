@@ -83,9 +83,9 @@ void update_connections(ClientContext& context, Process& process);
 // A message for the process has arrived, which postpones its next ping.
 void note_read(ClientContext& context, std::uint64_t process, std::uint32_t member);
 // The process has sent something, for which TCP expects an acknowledgment.
-void note_write(ClientContext& context, std::uint64_t process, std::uint32_t member);
+void record_write(ClientContext& context, std::uint64_t process, std::uint32_t member);
 // The member's end of the connection is gone. Returns what that means to a request that was sent on it.
-Setback note_reset(ClientContext& context, Process& process, std::uint32_t member);
+Setback record_reset(ClientContext& context, Process& process, std::uint32_t member);
 // Sets the process's timer to the moment when it gives up the first of its silent connections.
 void schedule_pings(ClientContext& context, std::uint64_t number);
 // Closes the connections whose time is up, and returns why.

@@ -40,7 +40,8 @@ void login_failed(ClientContext& context, std::uint64_t number, CallAnswer answe
   if (survives_failed_login(call))
     return record_endpoint_result(context, number, std::move(answer));
   call.auth.is_pending = false;
-  call.auth.has_failed = call.watches_on == 0 || !retry_watch_login(context, call, *answer.error);
+  call.auth.has_failed =
+      call.login_for_watch == 0 || !retry_watch_login(context, call, *answer.error);
   finish(context, number, std::move(answer));
 }
 
@@ -56,7 +57,7 @@ void on_login_response(ClientContext& context, std::uint64_t number, const CallA
   if (call.plan.timeout_covers_login && call.deadline <= context.now())
     return finish(context, number, {number, deadline_exceeded(context), {}});
   if (!only_logs_in(call)) return send_call(context, number);
-  if (call.watches_on != 0) watch_logged_in(context, call);
+  if (call.login_for_watch != 0) watch_logged_in(context, call);
   finish(context, number, {.call = number, .error = {}, .response = answer.response});
 }
 
@@ -150,7 +151,7 @@ void send_call(ClientContext& context, std::uint64_t number) {
   server::CallRequest request = request_message(call, number);
   if (call.has_deadline && (call.plan.has_chosen_timeout || call.is_connecting))
     request.timeout = Nanos(call.deadline - context.now());
-  note_write(context, call.process, member);
+  record_write(context, call.process, member);
   context.send(member, std::move(request));
 }
 
@@ -191,7 +192,7 @@ void attempt_failed(ClientContext& context, std::uint64_t number, Setback setbac
   /// True if it is safe to send the request again.
   if (is_safe_to_retry(context, call, setback, endpoints))
     return retry(context, number, setback, endpoints);
-  if (is_unavailable(error) && call.watches_on == 0) {
+  if (is_unavailable(error) && call.login_for_watch == 0) {
     context.decide(
         {.kind = ClientDecision::Kind::DidNotRetry, .about = route.about, .reason = setback});
   }
@@ -201,7 +202,7 @@ void attempt_failed(ClientContext& context, std::uint64_t number, Setback setbac
 void deadline_passed(ClientContext& context, std::uint64_t number) {
   const Call& call = context.call(number);
   CallAnswer answer{.call = number, .error = error_at_deadline(context, call), .response = {}};
-  if (call.auth.is_pending && (call.watches_on != 0 || blames_login_for_deadline(call)))
+  if (call.auth.is_pending && (call.login_for_watch != 0 || blames_login_for_deadline(call)))
     return login_failed(context, number, std::move(answer));
   if (call.is_at_own_endpoint()) return record_endpoint_result(context, number, std::move(answer));
   finish(context, number, std::move(answer));
@@ -236,7 +237,7 @@ Route route_of(const Call& call, std::uint64_t number) {
   return {.process = call.process,
           .first = call.via,
           .is_pinned = call.fixed_via || call.is_at_own_endpoint(),
-          .about = {.call = number, .watch = call.watches_on, .program = call.program}};
+          .about = {.call = number, .watch = call.login_for_watch, .program = call.program}};
 }
 
 void restart_deadline(ClientContext& context, std::uint64_t number) {

@@ -85,7 +85,7 @@ bool passes_learner(const ClientContext& context, const Call& call) {
 
 // A login is a write, so it is not repeated after a broken connection. Watches and programs begin again by themselves.
 bool gives_up_login(const ClientContext& context, const Call& call) {
-  return call.auth.is_pending && call.program == 0 && call.watches_on == 0 &&
+  return call.auth.is_pending && call.program == 0 && call.login_for_watch == 0 &&
          !retries_too_much(context) && context.release_does(switches::Change::ClientLogsInOnce);
 }
 
@@ -113,15 +113,16 @@ void login_refused(ClientContext& context, std::uint64_t number, CallAnswer answ
   if (call.is_at_own_endpoint() && call.plan.logins == CallPlan::Logins::EachOrReport)
     return record_endpoint_result(context, number, std::move(answer));
   call.auth.is_pending = false;
-  if (call.watches_on != 0 &&
-      logs_in_again(call, *context.client.watches.find(call.watches_on), *answer.error)) {
-    context.set_timer({TimerId::Kind::Watch, call.watches_on}, context.now() + kRedial.value());
+  if (call.login_for_watch != 0 &&
+      logs_in_again(call, *context.client.watches.find(call.login_for_watch), *answer.error)) {
+    context.set_timer({TimerId::Kind::Watch, call.login_for_watch},
+                      context.now() + kRedial.value());
     return finish(context, number, std::move(answer));
   }
   call.auth.has_failed = true;
   // etcdctl exits if its first login fails. Later ones are clientv3's, which keeps trying.
-  if (call.watches_on != 0 && call.style.as_etcdctl)
-    context.watch(call.watches_on).state = Watch::State::Canceled;
+  if (call.login_for_watch != 0 && call.style.as_etcdctl)
+    context.watch(call.login_for_watch).state = Watch::State::Canceled;
   finish(context, number, std::move(answer));
 }
 
@@ -134,11 +135,11 @@ void logged_in(ClientContext& context, std::uint64_t number, const CallAnswer& a
   return_to_own_endpoint(call);
   if (call.plan.timeout != Nanos(0) && !deadline_covers_login(call))
     restart_deadline(context, number);
-  if (call.watches_on == 0) return simple::send_call(context, number);
-  if (context.watch(call.watches_on).state == Watch::State::Leaving) {
-    context.watch(call.watches_on).state = Watch::State::Canceled;
+  if (call.login_for_watch == 0) return simple::send_call(context, number);
+  if (context.watch(call.login_for_watch).state == Watch::State::Leaving) {
+    context.watch(call.login_for_watch).state = Watch::State::Canceled;
   } else {
-    send_create(context, call.watches_on, call.auth.token);
+    send_create(context, call.login_for_watch, call.auth.token);
   }
   CallAnswer done = answer;
   done.error.reset();
@@ -191,11 +192,11 @@ void connection_lost(ClientContext& context, std::uint64_t number, bool refused)
     return login_refused(context, number, failed(fail(Errc::Unavailable).value()));
   const bool harmless = refused || call.auth.is_pending || may_repeat(context, call.request) ||
                         !call.plan.lists_members_at.empty();
-  if (call.watches_on != 0 && call.style.as_etcdctl &&
-      context.client.watches.find(call.watches_on)->fixed_via)
+  if (call.login_for_watch != 0 && call.style.as_etcdctl &&
+      context.client.watches.find(call.login_for_watch)->fixed_via)
     return login_refused(context, number, failed(deadline_exceeded(context)));
   // A watch reconnects and logs in again by itself, so only one login runs at a time.
-  if (call.watches_on != 0 || !harmless)
+  if (call.login_for_watch != 0 || !harmless)
     return finish(context, number, failed(fail(Errc::Unavailable).value()));
   reconnect(context, number);
 }
@@ -311,7 +312,7 @@ void time_out(ClientContext& context, std::uint64_t number) {
   CallAnswer answer{.call = number, .error = error_at_deadline(context, call), .response = {}};
   if (call.auth.is_pending && call.style.as_etcdctl)
     return login_refused(context, number, std::move(answer));
-  if (call.watches_on != 0) move_watch(context, call.watches_on);
+  if (call.login_for_watch != 0) move_watch(context, call.login_for_watch);
   if (call.is_at_own_endpoint()) return time_out_part(context, number, std::move(answer));
   finish(context, number, std::move(answer));
 }

@@ -30,7 +30,7 @@ void send_watch_call(ClientContext& context, const Watch& watch, server::WatchCa
   ++traffic.requests;
   traffic.bytes_sent +=
       server::kFrameHead + server::kMessageHead + rpc::encode(call.request).size();
-  note_write(context, watch.process, watch.via);
+  record_write(context, watch.process, watch.via);
   context.send(watch.via, std::move(call));
 }
 
@@ -45,7 +45,7 @@ void log_in_for_watch(ClientContext& context, std::uint64_t number,
                     .reason = *setback});
   }
   Call call = login_call(watch.line, watch.login);
-  call.watches_on = number;
+  call.login_for_watch = number;
   call.process = watch.process;
   call.via = watch.via;
   call.style.as_etcdctl = watch.style.as_etcdctl && watch.state == Watch::State::Opening;
@@ -143,13 +143,13 @@ void open_watch(ClientContext& context, std::uint64_t number) {
 }
 
 void watch_logged_in(ClientContext& context, const Call& login) {
-  Watch& watch = context.watch(login.watches_on);
+  Watch& watch = context.watch(login.login_for_watch);
   if (watch.state == Watch::State::Leaving) {
     watch.state = Watch::State::Canceled;
     return;
   }
   watch.via = login.via;
-  send_create(context, login.watches_on, login.auth.token);
+  send_create(context, login.login_for_watch, login.auth.token);
 }
 
 // A resuming watch starts at the first revision that it has not seen.
@@ -209,7 +209,7 @@ bool move_to_new_stream(ClientContext& context, std::uint64_t number,
 
 // etcdctl exits if its first login fails. Later ones are clientv3's, which keeps trying while members are unavailable.
 bool retry_watch_login(ClientContext& context, const Call& login, const Error& error) {
-  Watch& watch = context.watch(login.watches_on);
+  Watch& watch = context.watch(login.login_for_watch);
   const bool is_final = login.auth.is_first || !is_unavailable(error);
   if (is_final || watch.state == Watch::State::Leaving) {
     watch.state = Watch::State::Canceled;
@@ -217,7 +217,7 @@ bool retry_watch_login(ClientContext& context, const Call& login, const Error& e
   }
   watch.setback = failure_of(login, error);
   watch.via = endpoint_after(context.process(watch.process), login.via);
-  reopen_later(context, login.watches_on);
+  reopen_later(context, login.login_for_watch);
   return true;
 }
 
@@ -255,7 +255,7 @@ void drop_stream(ClientContext& context, std::uint64_t number) {
   if (known.state == Watch::State::Canceled) return;
   const std::uint64_t stream = known.stream;
   context.send(known.via, server::CallReset{.number = stream, .is_watch = true});
-  for (const std::uint64_t one : watches_on(client, stream)) {
+  for (const std::uint64_t one : login_for_watch(client, stream)) {
     context.library.stop_waiting(context, one);
     Watch& watch = context.watch(one);
     watch.state = Watch::State::Canceled;
@@ -266,7 +266,7 @@ void drop_stream(ClientContext& context, std::uint64_t number) {
   // A login that is still under way would open its watch again.
   std::vector<std::uint64_t> logins;
   for (const auto& [call, is_open] : client.open_calls) {
-    const Watch* waiting = client.watches.find(client.calls.find(call)->watches_on);
+    const Watch* waiting = client.watches.find(client.calls.find(call)->login_for_watch);
     if (waiting != nullptr && waiting->stream == stream) logins.push_back(call);
   }
   for (const std::uint64_t call : logins) abandon(context, call);
@@ -289,7 +289,7 @@ Route route_of(const Watch& watch, std::uint64_t number) {
           .about = {.watch = number, .program = watch.program}};
 }
 
-std::vector<std::uint64_t> watches_on(const ClientState& client, std::uint64_t stream) {
+std::vector<std::uint64_t> login_for_watch(const ClientState& client, std::uint64_t stream) {
   std::vector<std::uint64_t> out;
   auto at = client.on_streams.lower_bound(std::pair(stream, std::uint64_t{0}));
   for (; at != client.on_streams.end() && at->first.first == stream; ++at) {

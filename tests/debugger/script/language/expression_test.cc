@@ -121,7 +121,7 @@ TEST(Expression, ComparingANumberWithABareWordIsAnError) {
 TEST(Expression, PartsInBracesAreEvaluatedOnceAtTheStart) {
   const auto goal = parse_invariant("applied(n1) == {applied(n3) + 2}");
   ASSERT_TRUE(goal) << goal.error().detail;
-  const auto begun = as_begun(*goal, lookup);
+  const auto begun = with_start_values(*goal, lookup);
   ASSERT_TRUE(begun);
   EXPECT_EQ(to_text(*begun), "n1.applied == 5");
 }

@@ -114,7 +114,7 @@ class Evaluator {
     return the_only(found);
   }
 
-  // Once a lab task has started, as_begun() has replaced this node with a value.
+  // Once a lab task has started, with_start_values() has replaced this node with a value.
   Result<Value> value(const AtStart& start) { return at(start.of); }
 
   // Evaluates only the body. The caller does the waiting.
@@ -135,7 +135,7 @@ Result<Value> evaluate(const Expression& expression, const Lookup& lookup) {
 
 // Replaces each subexpression in braces with its current value, which fixes it as of the start of a lab task.
 template <class Lookup>
-Result<Expression> as_begun(const Expression& expression, const Lookup& lookup) {
+Result<Expression> with_start_values(const Expression& expression, const Lookup& lookup) {
   Expression out = expression;
   for (ExpressionNode& node : out.nodes) {
     const auto* start = get_if<AtStart>(&node.what);

@@ -105,7 +105,8 @@ struct Eventually {
   friend bool operator==(const Eventually&, const Eventually&) = default;
 };
 
-// A subexpression in braces, such as {leader.commit + 2}. as_begun() substitutes its value at the start of a lab task.
+// A subexpression in braces, such as {leader.commit + 2}. with_start_values() substitutes its value at the start of a
+// lab task.
 struct AtStart {
   NodeIndex of = 0;
   bool is_duration = false;  // as in Literal

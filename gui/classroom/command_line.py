@@ -28,7 +28,8 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
         "--listen",
         default="127.0.0.1:8800",
         metavar="ADDRESS:PORT",
-        help="address to listen on (%(default)s); 0.0.0.0:8800 accepts remote connections, and needs --cert, --url or --plain-http",
+        help="address to listen on (%(default)s); 0.0.0.0:8800 accepts remote connections, "
+        "and needs --cert, --url or --plain-http",
     )
     add(
         "--students",

@@ -59,7 +59,9 @@ def test_the_lock_of_a_killed_holder_lasts_ten_seconds(play, flag, keys):
 
 @pytest.mark.parametrize(("flag", "canceled"), [("", "true"), ("--require-leader=false", "false")])
 def test_a_watch_requires_a_leader(play, orrery, flag, canceled):
-    play("settle", f"watch a --endpoints=n1 {flag}", "partition n1", "run 8s", f"expect w1.canceled == {canceled}", "save a.orrery")
+    play(
+        "settle", f"watch a --endpoints=n1 {flag}", "partition n1", "run 8s", f"expect w1.canceled == {canceled}", "save a.orrery"
+    )
     orrery("replay", "a.orrery")
 
 

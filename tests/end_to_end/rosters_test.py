@@ -5,7 +5,9 @@ import csv
 import pytest
 
 STUDENTS = "Name,Email,ID number\nAlexandra Kim,a@example.org,7001\nAlex Kim,k@example.org,7002\nBen Jones,b@example.org,07003\n"
-WORKSHEET = "Identifier,Full name,Group\nParticipant 12,Ben Jones,Owls\nParticipant 13,Anna Smith,{0}\nParticipant 14,Eve Li,{0}\n"
+WORKSHEET = (
+    "Identifier,Full name,Group\nParticipant 12,Ben Jones,Owls\nParticipant 13,Anna Smith,{0}\nParticipant 14,Eve Li,{0}\n"
+)
 
 
 @pytest.fixture

@@ -105,7 +105,9 @@ class StageTests:
             command = [f"build/module/bin/{program}", f"--gtest_filter={':'.join(names)}"]
             command += ["--gtest_break_on_failure"] * (mutant != 0)
             environment = os.environ | {"ORRERY_MUTANT": str(mutant), "ORRERY_STAGE": str(stage)}
-            done = subprocess.run(command, cwd=self.folder, env=environment, preexec_fn=set_limits, capture_output=True, check=False)
+            done = subprocess.run(
+                command, cwd=self.folder, env=environment, preexec_fn=set_limits, capture_output=True, check=False
+            )
             if done.returncode != 0:
                 return done.stdout.decode(errors="replace") or "no output"
         return ""

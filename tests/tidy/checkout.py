@@ -48,7 +48,21 @@ def changed_since(commit: str) -> list[str] | None:
 
     A move is no change, and neither are the includes and comments that follow it.
     """
-    patch = git("diff", "--unified=0", "--find-renames", "-l0", "-I", '^#include "', "-I", "^//", commit, "--", "*.cc", "*.h", "*.clang-tidy")
+    patch = git(
+        "diff",
+        "--unified=0",
+        "--find-renames",
+        "-l0",
+        "-I",
+        '^#include "',
+        "-I",
+        "^//",
+        commit,
+        "--",
+        "*.cc",
+        "*.h",
+        "*.clang-tidy",
+    )
     if patch is None:
         return None
     return [line.removeprefix("+++ b/") for line in patch if line.startswith("+++ b/")] + new_files()

@@ -78,7 +78,7 @@ def scenario(pick):
 
 def results_in(printed):
     lines = [line.strip() for line in printed.splitlines() if not line.startswith("> ")]
-    return [value for mark, value in zip(lines, lines[1:]) if mark == MARK]
+    return [value for mark, value in zip(lines, lines[1:], strict=False) if mark == MARK]
 
 
 def text_of(lines):

@@ -162,7 +162,10 @@ EVENTS = [
     ),
     state("is synced, but its events do not reach c1", lambda s: s.run.faults[s.at]),
     state("The watch has no other endpoint", lambda s: f"--endpoints={watch(s).via}" in watch(s).line),
-    state("The watch requires a leader, so|the watch, which requires a leader", lambda s: "--require-leader=false" not in watch(s).line),
+    state(
+        "The watch requires a leader, so|the watch, which requires a leader",
+        lambda s: "--require-leader=false" not in watch(s).line,
+    ),
     state(
         "The watch stays open without an error",
         lambda s: "--require-leader=false" in watch(s).line and s.shows("clients", f"{watch(s).name}: open"),

@@ -267,7 +267,7 @@ server::CallRequest request_message(const Call& call, std::uint64_t number) {
   return {.call = number, .request = rpc::AuthRequest(login), .token = {}};
 }
 
-Call login_call(const std::string& line, const Login& login) {
+Call new_login(const std::string& line, const Login& login) {
   Call call;
   call.line = line;
   call.request = rpc::AuthRequest(rpc::AuthenticateRequest{login.name, {}});

@@ -52,7 +52,7 @@ Setback failure_of(const Call& call, const Error& error);
 // ---- Logging in
 
 // Describes a call that only fetches a token, for a stream.
-Call login_call(const std::string& line, const Login& login);
+Call new_login(const std::string& line, const Login& login);
 // The token that the client has kept for this user, or nothing.
 std::string kept_token(const ClientContext& context, const Login& login);
 // Takes the token from the response to a login. It is empty if auth is not enabled.

@@ -158,7 +158,7 @@ void start_keep_alive(ClientContext& context, std::uint64_t process, LeaseId lea
   const Program& program = context.program(own.program);
   if (program.login.name.empty() || !program.token.empty()) return begin_loops(context, process);
   stream.progress = SendState::LogsIn;
-  Call login = login_call(program.line, program.login);
+  Call login = new_login(program.line, program.login);
   login.auth.is_first = program.has_dial_timeout();
   send_on_stream(context, process, std::move(login));
 }

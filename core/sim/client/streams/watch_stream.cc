@@ -44,7 +44,7 @@ void log_in_for_watch(ClientContext& context, std::uint64_t number,
                     .about = route_of(watch, number).about,
                     .reason = *setback});
   }
-  Call call = login_call(watch.line, watch.login);
+  Call call = new_login(watch.line, watch.login);
   call.login_for_watch = number;
   call.process = watch.process;
   call.via = watch.via;

@@ -10,7 +10,7 @@ add_library(orrery_session STATIC
   figure/book.cc figure/figure_drawing.cc figure/figure_listing.cc
   line_wording.cc suggestions.cc
   panel_action.cc scenario_lines.cc scenario_map.cc scenario_previews.cc scenario_panels.cc
-  panel_menu.cc timeline_strip.cc step_plan.cc waiting.cc saved_view.cc
+  panel_menu.cc panel_scene.cc timeline_strip.cc step_plan.cc waiting.cc saved_view.cc
   figure/code_pane.cc figure/figure_layout.cc figure/listing_request.cc figure/listing_values.cc)
 orrery_unity(orrery_session)
 orrery_precompiled(orrery_session)

@@ -60,6 +60,7 @@ bool Controller::execute(std::string_view line) {
   const std::uint64_t edits = session().scenario().changes();
   const bool done = perform(command);
   index_.forget_checks();  // `always` adds an invariant without changing the world
+  if (stand() != before) transcript_.note_moved_cursor();
   if (document().id == run_before && stand() != before) {
     document().undo_stack.push_back(before);
     document().redo_stack.clear();

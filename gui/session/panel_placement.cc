@@ -25,6 +25,7 @@ constexpr auto kSparePanels = std::to_array<std::string_view>(
 constexpr auto kLastingPanels =
     std::to_array<std::string_view>({"raft-logs", "revisions", "watchers", "interval-tree"});
 constexpr std::string_view kPanelOnRequest = "next-steps";
+constexpr int kWiderThanAnyWindow = 1'000'000;  // units: pixels
 
 bool is_listed(const std::vector<std::string>& panels, std::string_view panel) {
   return std::ranges::count(panels, panel) > 0;
@@ -179,20 +180,29 @@ std::string LargeView::follow(const Controller& controller) {
   return view_to_enlarge(controller);
 }
 
+// Unasked, Scenario appears only where the layout's own panels stay legible.
+LayoutCover no_cover(const LayoutSpec& layout, const LayoutNeeds& needs) {
+  const int least = scenario_column(layout, needs).least_window;
+  return {.width_with_scenario = least > 0 ? least : kWiderThanAnyWindow};
+}
+
 LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
-                         const std::vector<std::string>& featured) {
+                         const LayoutNeeds& needs, const std::vector<std::string>& featured) {
   constexpr int kWidthForAllColumns = 1800;
+  LayoutCover out = no_cover(layout, needs);
   const Explainer& why = controller.explainer();
   if (!why.is_open() && featured.empty()) {
     return controller.scenario_panels().shows_map() ? cover_with_answer(layout, kOutcomesPanel)
-                                                    : LayoutCover();
+                                                    : out;
   }
   if (!is_listed(featured, kSideBySidePanel) && has_room_for_large_why(controller, layout)) {
     // A story needs its width, and its rows must stay under the pointer. The previews follow the chosen row.
     const bool needs_no_views = featured.empty() || why.model().shown_story() != nullptr;
     return needs_no_views ? cover_with_answer(layout, kWhyPanel) : cover_with_link(featured);
   }
-  LayoutCover out{.has_why_column = why.is_open(), .width_with_scenario = kWidthForAllColumns};
+  out.has_why_column = why.is_open();
+  out.width_with_scenario = std::max(out.width_with_scenario, kWidthForAllColumns);
+  out.width_with_opened_scenario = kWidthForAllColumns;
   if (!featured.empty()) out.root = arrange_featured(featured);
   return out;
 }

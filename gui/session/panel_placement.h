@@ -58,20 +58,27 @@ class LargeView {
   std::pair<CursorPosition, std::size_t> followed_;  // the cursor and the headline's step
 };
 
+// The width of the column of Why?, relative to the other panels.
+inline constexpr double kWhyColumnShare = 0.42;
+
 // What is shown over the user's layout while Why?, side by side or the map is open.
 struct LayoutCover {
   std::optional<LayoutNode> root = {};  // replaces the layout
   std::string answer = {};              // Why? or the map, if it has the place of the large view
   bool has_why_column = false;          // at the left of the other panels
-  // The least window in which Scenario stays, unless there is an `answer`, which always has it beside it. units: pixels
+  // The least window that has room for Scenario too: unasked, and once the user has opened it. units: pixels
   int width_with_scenario = 0;
+  int width_with_opened_scenario = 0;
 
   friend bool operator==(const LayoutCover&, const LayoutCover&) = default;
 };
 
 // `featured` is what the front end shows for Explainer::featured_panels().
 LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
-                         const std::vector<std::string>& featured);
+                         const LayoutNeeds& needs, const std::vector<std::string>& featured);
+
+// The same while none of the three is open.
+LayoutCover no_cover(const LayoutSpec& layout, const LayoutNeeds& needs);
 
 // Whether this view action of Scenario asks for Why? or the map, which may be open behind the large view.
 bool asks_for_answer(std::string_view action);

@@ -9,6 +9,14 @@
 
 namespace orrery::gui {
 
+// How much attention the last command's output needs, beyond what the headline and the views show.
+enum class OutputNeed : std::uint8_t {
+  None,
+  Remark,  // a note or a refusal
+  Short,   // an answer of a line or two
+  Long,    // needs the console
+};
+
 class Transcript {
  public:
   explicit Transcript(FrontEnd& host) : host_(host) {}
@@ -31,7 +39,21 @@ class Transcript {
   void clear_error() { error_message_.clear(); }
   std::uint64_t printed_lines() const { return printed_; }
 
+  // -- The last command
+  void note_moved_cursor() { last_.has_moved = true; }
+  bool has_moved_cursor() const { return last_.has_moved; }
+  // `lists_results`: Scenario is on screen.
+  OutputNeed output_need(bool lists_results) const;
+
  private:
+  struct LastCommand {
+    std::string line;
+    bool has_moved = false;
+    bool has_error = false;
+    std::size_t output_lines = 0;  // without notes
+  };
+
+  LastCommand last_;
   FrontEnd& host_;
   std::uint64_t printed_ = 0;
   std::string error_message_;

@@ -20,6 +20,14 @@ Json layout_node_json(const gui::LayoutNode& node) {
           {"parts", std::move(parts)}};
 }
 
+Json cover_json(const gui::LayoutCover& cover) {
+  return {{"root", cover.root ? layout_node_json(*cover.root) : Json()},
+          {"answer", cover.answer},
+          {"why_share", cover.has_why_column ? gui::kWhyColumnShare : 0},
+          {"width_with_scenario", cover.width_with_scenario},
+          {"width_with_opened_scenario", cover.width_with_opened_scenario}};
+}
+
 bool shows_panel(const gui::LayoutNode& node, std::string_view panel) {
   return std::ranges::count(node.panels, panel) > 0 ||
          std::ranges::any_of(node.parts, [&](const auto& one) { return shows_panel(one, panel); });
@@ -67,7 +75,7 @@ Json layout_answer(PageSession& session, const Json& question) {
           {"has_program", has_program},
           {"focus", focus},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(layout.granularity))},
-          {"width_with_scenario", scenario.least_window},
+          {"no_cover", cover_json(gui::no_cover(layout, needs))},
           {"scenario_share", scenario.share},
           {"text_percent", layout.text_percent}};
 }
@@ -75,12 +83,10 @@ Json layout_answer(PageSession& session, const Json& question) {
 Json cover_answer(PageSession& session, const Json& question) {
   const auto choice = gui::find_layout(question.at("name").get<std::string>());
   if (!choice) return {{"error", "there is no such layout"}};
-  const gui::LayoutCover cover = gui::cover_layout(
-      session, *choice->layout, question.value("featured", std::vector<std::string>()));
-  return {{"root", cover.root ? layout_node_json(*cover.root) : Json()},
-          {"answer", cover.answer},
-          {"why_column", cover.has_why_column},
-          {"width_with_scenario", cover.width_with_scenario}};
+  const gui::LayoutNeeds needs{.has_program = !session.world().config().program.empty(),
+                               .has_one_large_view = question.value("one_large_view", false)};
+  return cover_json(gui::cover_layout(session, *choice->layout, needs,
+                                      question.value("featured", std::vector<std::string>())));
 }
 
 }  // namespace orrery::browser

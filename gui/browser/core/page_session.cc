@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "gui/session/scenario_panels.h"
+#include "gui/session/panel_scene.h"
 
 namespace orrery::browser {
 
@@ -44,12 +44,8 @@ void PageSession::print(gui::LineKind kind, const std::string& text) {
 void PageSession::notify(Change change) {
   if (change != Change::Cursor) return;
   const bool is_new_run = std::exchange(viewed_run_, runs()) != runs();
-  const char* const in_same_run = view_members().holds_views() ? "hold" : "follow";
-  for (auto& [panel, state] : view_states_) {
-    // A click in the map moves the cursor, and its rows must stay under the pointer.
-    if (is_new_run || panel != gui::kOutcomesPanel)
-      scene::apply_view_action(state, is_new_run ? "reset" : in_same_run);
-  }
+  for (auto& [panel, state] : view_states_)
+    scene::apply_view_action(state, is_new_run ? "reset" : gui::action_after_move(*this, panel));
 }
 
 void PageSession::report_progress(std::uint64_t done, std::uint64_t all) {

@@ -89,6 +89,11 @@ Json armed_json(const PageSession& session) {
   return out;
 }
 
+const char* output_need_name(PageSession& session, bool lists_results) {
+  static constexpr std::array kNeeds{"none", "remark", "short", "long"};
+  return kNeeds.at(static_cast<std::size_t>(session.transcript().output_need(lists_results)));
+}
+
 // The state of the run, and the lines printed since the last answer.
 Json stand_json(PageSession& session) {
   static constexpr std::array kKinds{"command", "output", "error", "note"};
@@ -116,16 +121,25 @@ Json stand_json(PageSession& session) {
           {"refused", session.error_message()}};
 }
 
+// The state after commands, with how much attention their output needs with and without Scenario on screen.
+Json stand_with_output_need(PageSession& session) {
+  const Json need{{"beside_scenario", output_need_name(session, true)},
+                  {"alone", output_need_name(session, false)}};
+  Json out = stand_json(session);
+  out["output"] = need;
+  return out;
+}
+
 Json execute(PageSession& session, const Json& question) {
   const auto line = question.at("line").get<std::string>();
   question.value("typed", false) ? session.execute_typed(line) : session.execute(line);
-  return stand_json(session);
+  return stand_with_output_need(session);
 }
 
 // The commands of a form, which are taken back if one fails.
 Json attempt(PageSession& session, const Json& question) {
   session.attempt(question.at("lines").get<std::vector<std::string>>());
-  return stand_json(session);
+  return stand_with_output_need(session);
 }
 
 Json step(PageSession& session, const Json& question) {

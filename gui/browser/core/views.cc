@@ -18,6 +18,7 @@
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/explainer.h"
+#include "gui/session/panel_scene.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/timeline_strip.h"
 
@@ -59,27 +60,19 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   // An absent panel has no size, and asks only whether it is still empty.
   if (viewport_size.width() == 0 && viewport_size.height() == 0)
     viewport_size = scene::kSmallestPanel;
-  Scene scene{.now = session.world(), .before = session.base()};
-  scene.selected = ref_of(question.value("chosen", Json()));
-  scene.member = member_of(session, question);
-  scene.evidence = session.cursor_narration().evidence;
-  scene.detail = session.detail();
   const auto view = question.at("view").get<std::string>();
   const auto action = question.value("view_action", std::string());
   if (view == "timeline") session.hold_timeline(question.value("held", false));
   scene::ViewState& state = session.view_state(view);
   scene::apply_view_action(state, action);
-  scene.view = state;
-  scene.is_at_rest = question.value("at_rest", false);
-  scene.steps = &session.steps();
-  scene.hides_commit = session.lab_player().hides_commit();
-  scene.hidden_faults = session.lab_player().hidden_faults();
-  session.explainer().complete(scene, view);
-  if (question.contains("pinned")) session.view_members().offer_member(scene, view);
-  scene.metrics = measurer.metrics();
-  scene.viewport_size = viewport_size;
-  scene.visible = scene::Rect({}, viewport_size);
-  return scene;
+  return gui::panel_scene(session, {.name = view,
+                                    .metrics = measurer.metrics(),
+                                    .visible = scene::Rect({}, viewport_size),
+                                    .selected = ref_of(question.value("chosen", Json())),
+                                    .member = member_of(session, question),
+                                    .view = state,
+                                    .is_at_rest = question.value("at_rest", false),
+                                    .offers_member = question.contains("pinned")});
 }
 
 // The last two pictures of a view that differ, or that belong to different steps.

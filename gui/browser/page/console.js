@@ -93,23 +93,15 @@ class Console {
     const went = await this.run.act('execute', isPlain ? { line } : { line, typed: true });
     this.run.tell('typed');
     if (scenario && !went && !this.hasTakenSteps && line.includes('\n')) await scenario.markRefused(line);
-    else this.revealOutput(line);
+    else this.revealOutput();
   }
 
-  // `line`: what was typed; empty for a form.
-  revealOutput(line = '') {
-    // What happened is told by the headline.
-    const { lines } = this.run.stand;
-    const isOutput = ({ kind, text }) => kind === 'output' && !/^\s*(\d+ +[\d.]+s |OK$|compacted revision \d+$|(Role|User|Permission) .*(created|updated|deleted|granted to|revoked from))/.test(text);
-    // A refusal stands above the prompt, but etcd's errors do not.
-    // The next command that waits would replace it at once.
-    const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || this.run.core.inputs.length > 0);
-    const news = lines.filter((one) => isOutput(one) || isError(one));
-    // Scenario has a request's short answer, a write's result, the events that watches print meanwhile, and its own lines.
-    const isShort = /^(as \w+: )?(etcdctl )?(txn|compact|compaction|run|settle|sleep|until|(put|del)(?!.*--prev-kv))\b/.test(line) ||
-      news.map(({ text }) => text.trim()).join('\n').split('\n').length <= 2;
-    const isListed = this.shownScenario() && ((this.hasTakenSteps && isShort) || /^scenario\b/.test(line));
-    if (news.length && !isListed) this.showSaid(true);
+  // The core decides whether the output is worth its room (gui/session/transcript.h).
+  revealOutput() {
+    const { output, refused } = this.run.stand;
+    const need = output?.[this.shownScenario() ? 'beside_scenario' : 'alone'];
+    // A refusal stands above the prompt, but the next command that waits would replace it at once.
+    if (need === 'short' || need === 'long' || (refused && this.run.core.inputs.length > 0)) this.showSaid(true);
   }
 
   print(lines) {

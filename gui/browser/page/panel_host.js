@@ -8,12 +8,10 @@
 // These share the lab guide's column, so that they never cover the picture that they talk about.
 const kSidePanels = ['lab', 'narration', 'why'];
 const kMostStacksBelow1280 = 3;
-// Of the width of the other panels.
-const kWhyShare = 0.42;
 /** @type {Placement} */
 const kNoPlacement = { folded: [], guest: '', room: '', offer: '', offered_panel: '', framed: '' };
 /** @type {Cover} */
-const kNoCover = { root: null, answer: '', why_column: false, width_with_scenario: 0 };
+const kNoCover = { root: null, answer: '', why_share: 0, width_with_scenario: Infinity, width_with_opened_scenario: 0 };
 
 class Panel {
   /**
@@ -182,6 +180,7 @@ class PanelHost {
     if (!layout || this.layout?.name !== layout.name) return;
     this.layout = layout;
     this.placement = kNoPlacement;
+    await this.explain(this.why.open, this.why.featured);
     this.render();
   }
 
@@ -263,7 +262,8 @@ class PanelHost {
     const request = ++this.coverRequests;
     const isCovered = layout && (open || featured.length || run.stand?.scenario.featured.length);
     /** @type {Cover | null} */
-    const cover = isCovered ? await run.wait(run.core.ask('cover', { name: layout.name, featured })) : kNoCover;
+    const cover = isCovered ? await run.wait(run.core.ask('cover', { name: layout.name, featured, one_large_view: this.wantsLargeView }))
+      : layout?.no_cover ?? kNoCover;
     if (request !== this.coverRequests || cover?.answer === undefined) return;
     const hasScenario = Boolean(run.stand?.scenario.open);
     const isSame = JSON.stringify(cover) === JSON.stringify(this.cover);
@@ -325,7 +325,7 @@ class PanelHost {
     const stacks = PanelHost.stacksIn(main);
     const names = PanelHost.namesIn(main);
     (stacks.find(({ panels }) => panels.includes(host)) ?? stacks[0]).panels.push(...[...this.added].filter((name) => !names.includes(name)));
-    side.panels = kSidePanels.filter((name) => (name === 'why' ? cover.why_column : this.side.has(name)));
+    side.panels = kSidePanels.filter((name) => (name === 'why' ? cover.why_share > 0 : this.side.has(name)));
     /** @type {(node: LayoutNode) => LayoutNode} */
     const folded = (node) => stack(PanelHost.namesIn(node).filter((name) => name !== 'previews'), node.share);
     const { classList } = document.documentElement;
@@ -338,14 +338,12 @@ class PanelHost {
     const fits = classList.contains('roomy') || names.includes('previews') || stacks.length + Math.sign(side.panels.length) <= kMostStacksBelow1280;
     const shown = fits ? main : folded(main);
     // Why? has a column at the left, unless the lab guide or a shared run's narration has one already.
-    if (String(side.panels) === 'why') return { ...root, parts: [...lines, stack(['why'], main.share * kWhyShare), shown] };
+    if (String(side.panels) === 'why') return { ...root, parts: [...lines, stack(['why'], main.share * cover.why_share), shown] };
     return { ...root, parts: [...lines, shown, ...side.panels.length ? [side] : []] };
   }
 
-  /** Unasked, it appears only where the layout's own panels stay legible. */
   get showsScenario() {
-    const hasRoom = this.opened.has('scenario') || innerWidth >= (this.layout?.width_with_scenario || Infinity);
-    return this.hasScenario && (Boolean(this.cover.answer) || (hasRoom && innerWidth >= this.cover.width_with_scenario));
+    return this.hasScenario && innerWidth >= this.cover[this.opened.has('scenario') ? 'width_with_opened_scenario' : 'width_with_scenario'];
   }
 
   render() {

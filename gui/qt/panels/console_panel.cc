@@ -15,7 +15,6 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/session/scenario_panels.h"
-#include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
 namespace {
@@ -26,17 +25,6 @@ using namespace Qt::Literals::StringLiterals;
 constexpr double kPromptHeight = 32;
 constexpr double kTranscriptHeight = 180;
 constexpr double kLeastTranscriptHeight = 80;
-
-// Whether a request is sent for what it prints. Scenario has the result of a transaction.
-bool is_request_for_data(const QString& line, bool lists_results) {
-  const auto command = script::parse_command_text("", line.toStdString());
-  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
-  if (plain == nullptr || plain->row->begin == nullptr) return false;
-  const std::string_view name = plain->row->name;
-  if (name == "put" || name == "del") return plain->arguments.is_on("--prev-kv");
-  if (name == "txn") return !lists_results;
-  return name != "compaction" && name != "watch";
-}
 
 QString visible_text(const QString& text) {
   return q(with_escapes(text.toStdString()));
@@ -194,23 +182,23 @@ void ConsolePanel::run_line(const QString& line) {
     scenario.apply("scenario draft " + typed);
     if (scenario.lines_model().draft) return scenario_->setFocus();
   }
-  if (!shows_transcript()) show_answer(line, has_stepped);
+  show_answer();
 }
 
-// The panels show what a command that advances the run did, so its trace opens nothing.
-void ConsolePanel::show_answer(const QString& line, bool has_stepped) {
+void ConsolePanel::show_answer() {
+  const OutputNeed need = session_->transcript().output_need(is_in_scenario());
+  if (shows_transcript() || need == OutputNeed::None) return;
+  if (need == OutputNeed::Long) return show_transcript(true);
+  // At the bottom of the window, the summary has room for a short answer.
+  if (!is_in_scenario()) return;
   QStringList answer;
   for (const ConsoleLine& one : session_->console() | std::views::reverse) {
     if (one.kind == ConsoleLine::Kind::Command) break;
     answer = one.text.split(u'\n') + answer;
   }
   const bool has_failed = !session_->error_message().isEmpty();
-  const bool is_listed = is_in_scenario() && !has_failed && line.startsWith(u"scenario");
-  const bool is_query = !has_stepped || is_request_for_data(line, is_in_scenario());
-  if (is_listed || !is_query) return;
+  // Only notes can be this long.
   if (answer.size() > 2) return show_transcript(true);
-  // At the bottom of the window, the summary has room for a short answer.
-  if (!is_in_scenario() || has_stepped) return;
   line_->card()->show_message(visible_text(answer.join(u'\n')),
                               has_failed ? Color::Bad : Color::Text);
 }

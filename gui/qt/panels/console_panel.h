@@ -62,6 +62,8 @@ class ConsolePanel : public BackgroundWidget {
   // "Waiting: put a 1"; empty if no input waits.
   QString waiting() const { return waiting_->text(); }
   Button* cancel_button() { return cancel_; }
+  // Shows what the last command printed, if the panels do not.
+  void show_answer();
 
  protected:
   void mousePressEvent(QMouseEvent* event) override;
@@ -73,7 +75,6 @@ class ConsolePanel : public BackgroundWidget {
   void run_line(const QString& line);
   void show_summary();
   void show_waiting();
-  void show_answer(const QString& line, bool has_stepped);
   void move_prompt(bool to_scenario);
   void follow_console();
   void append_new();

@@ -27,6 +27,7 @@
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/session/explainer.h"
+#include "gui/session/panel_scene.h"
 #include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
@@ -62,22 +63,10 @@ bool acts_on_click(const Item& item) {
 
 Scene scene_of(const Session& session, const Theme& theme, QSizeF viewport_size,
                const QRectF& visible) {
-  Scene scene{.now = session.world(),
-              .before = session.base(),
-              .selected = session.selected(),
-              .member = session.shown_member(),
-              .evidence = session.cursor_narration().evidence,
-              .detail = session.detail(),
-              .metrics = theme.metrics(),
-              .viewport_size = plain(viewport_size),
-              .visible = plain(visible),
-              .steps = &session.steps(),
-              .hides_commit = session.lab_player().hides_commit(),
-              .hidden_faults = session.lab_player().hidden_faults()};
-  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    scene.badges.push_back(session.hash_badge(no));
-  }
-  return scene;
+  return panel_scene(session, {.metrics = theme.metrics(),
+                               .visible = plain(QRectF(visible.topLeft(), viewport_size)),
+                               .selected = session.selected(),
+                               .member = session.shown_member()});
 }
 
 PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWidget* parent)
@@ -95,9 +84,7 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWid
   connect(&way_, &QVariantAnimation::finished, viewport(), qOverload<>(&QWidget::update));
   connect(session_, &Session::cursor_moved, this, [this] {
     cursor_moved_ = true;
-    // A click in the map moves the cursor, and its rows must stay under the pointer.
-    if (name_ != kOutcomesPanel)
-      apply_view_action(view_, session_->view_members().holds_views() ? "hold" : "follow");
+    apply_view_action(view_, action_after_move(*session_, name_));
     stale();
   });
   connect(session_, &Session::history_changed, this, &PicturePanel::stale);
@@ -250,13 +237,14 @@ void PicturePanel::refresh() {
   follow_session();
   const std::string subtitle = picture_.subtitle;
   for (int pass = 0; pass < 2 && !fresh_; ++pass) {
-    const QSizeF viewport_size = viewport()->size();
-    Scene scene = scene_of(*session_, *theme_, viewport_size, QRectF(origin(), viewport_size));
-    scene.view = view_;
-    scene.is_at_rest = was_at_rest_;
-    scene.member = member_;
-    session_->explainer().complete(scene, name_);
-    session_->view_members().offer_member(scene, name_);
+    const Scene scene =
+        panel_scene(*session_, {.name = name_,
+                                .metrics = theme_->metrics(),
+                                .visible = plain(QRectF(origin(), viewport()->size())),
+                                .selected = session_->selected(),
+                                .member = member_,
+                                .view = view_,
+                                .is_at_rest = was_at_rest_});
     picture_ = draw_(*session_, scene);
     view_.drawn = picture_.framing;
     const QPointF before = origin();

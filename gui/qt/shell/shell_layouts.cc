@@ -17,9 +17,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-// Their widths relative to the other panels.
+// Its width relative to the other panels.
 constexpr double kGuideRatio = 1.0 / 3;
-constexpr double kWhyRatio = 0.42;
 
 bool has_place(const DockLayout& plan, const QString& panel) {
   return plan.windows.contains(panel) || find_stack(plan.root, panel) != nullptr;
@@ -113,7 +112,7 @@ void WindowShell::dock(DockLayout plan) {
     drop_what_is_empty(plan.root);
   }
   const bool is_why_a_tab = has_guide_ && !covered_plan_;
-  if (cover_.has_why_column && !is_why_a_tab) add_left_column(plan, kWhyPanel, kWhyRatio);
+  if (cover_.has_why_column && !is_why_a_tab) add_left_column(plan, kWhyPanel, kWhyColumnShare);
   if (shows_scenario_)
     add_left_column(plan, kScenarioPanel, scenario_column(*layout_, layout_needs()).share);
   has_guide_ ? add_guide(plan) : take_out(plan, q(kGuidePanel));
@@ -140,16 +139,13 @@ LayoutCover WindowShell::wanted_cover() const {
   for (const std::string& name : featured) {
     if (panel(q(name)) != nullptr) names.push_back(current_name(q(name)).toStdString());
   }
-  return cover_layout(*session_, *layout_, names);
+  return cover_layout(*session_, *layout_, layout_needs(), names);
 }
 
-// Unasked, it appears only where the layout's own panels stay legible.
 bool WindowShell::wants_scenario() const {
-  if (!session_->scenario_panels().shows_lines()) return false;
-  if (!cover_.answer.empty()) return true;
-  const int least_width = scenario_column(*layout_, layout_needs()).least_window;
-  return width() >= whole(*theme_, cover_.width_with_scenario) &&
-         (is_scenario_asked_for_ || (least_width > 0 && width() >= whole(*theme_, least_width)));
+  const int least =
+      is_scenario_asked_for_ ? cover_.width_with_opened_scenario : cover_.width_with_scenario;
+  return session_->scenario_panels().shows_lines() && width() >= whole(*theme_, least);
 }
 
 void WindowShell::follow_explainer() {

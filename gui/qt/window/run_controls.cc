@@ -6,6 +6,7 @@
 
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/pages/form_dialog.h"
+#include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/scene/actions/forms.h"
 #include "gui/scene/actions/run_until_targets.h"
@@ -111,8 +112,10 @@ void RunControls::show_form(const QString& id) {
   FormValues values = form_memory_.recall(*form, session_->selected());
   auto* dialog =
       new FormDialog(*std::move(form), std::move(values), session_, &appearance_->theme(), window_);
-  connect(dialog, &QDialog::accepted, this,
-          [this, dialog] { form_memory_.remember(dialog->form(), dialog->values()); });
+  connect(dialog, &QDialog::accepted, this, [this, dialog] {
+    form_memory_.remember(dialog->form(), dialog->values());
+    pages_->shell().console()->show_answer();
+  });
   form_ = dialog;
   const QWidget* below = pages_->content();
   form_->move(below->mapToGlobal(QPoint((below->width() - form_->width()) / 2, 8)));

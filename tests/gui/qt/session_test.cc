@@ -157,5 +157,25 @@ TEST_F(SessionTest, OpeningAMissingLabFailsWithItsPathInTheError) {
   EXPECT_NE(opened.error().detail.find("/nowhere/at-all"), std::string::npos);
 }
 
+TEST(Output, OnlyAnAnswerNeedsTheConsoleAndAWatchEventDoesNot) {
+  testing::application();
+  Session session;
+  for (const char* line : {"cluster 1", "watch k --prefix"}) ASSERT_TRUE(session.execute(q(line)));
+  for (const bool lists_results : {false, true}) {
+    const auto need_of = [&](const char* line) {
+      session.execute(q(line));
+      return session.transcript().output_need(lists_results);
+    };
+    EXPECT_EQ(need_of("put k1 1"), OutputNeed::None);
+    EXPECT_EQ(need_of("repeat 3 put k% 1"), OutputNeed::None);
+    EXPECT_EQ(need_of("run 1s"), OutputNeed::None);
+    EXPECT_EQ(need_of("get k1"), lists_results ? OutputNeed::None : OutputNeed::Short);
+    EXPECT_EQ(need_of("get k --prefix"), OutputNeed::Long);
+    EXPECT_EQ(need_of("crash n9"), OutputNeed::Remark);
+  }
+  EXPECT_TRUE(std::ranges::any_of(
+      session.console(), [](const ConsoleLine& one) { return one.text.contains(q("PUT")); }));
+}
+
 }  // namespace
 }  // namespace orrery::gui

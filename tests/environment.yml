@@ -7,15 +7,14 @@ channels:
 dependencies:
   # Programs that are built against this sysroot run on glibc 2.28 and later.
   - sysroot_linux-64=2.28
-  - gxx=15
+  - gxx=16
   - binutils
-  - cmake>=3.25
+  - cmake>=4.4
   - ninja
   - ccache
   - lld
   # The core.
   - fmt
-  - cpp-expected
   - cli11
   - mimalloc
   - nlohmann_json
@@ -34,7 +33,7 @@ dependencies:
   - font-ttf-dejavu
   - font-ttf-ubuntu
   # The class server, and the labs in Python.
-  - python
+  - python>=3.15
   - aiohttp
   # The tests and the bundle.
   - gtest

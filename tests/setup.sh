@@ -7,19 +7,19 @@
 # One list a purpose; a new dependency of core/ belongs in the first, and in tests/environment.yml.
 build_packages=(
   g++ cmake ninja-build ccache lld
-  libfmt-dev libexpected-dev libcli11-dev libmimalloc-dev nlohmann-json3-dev
+  libfmt-dev libcli11-dev libmimalloc-dev nlohmann-json3-dev
   libprotobuf-dev protobuf-compiler libgrpc++-dev protobuf-compiler-grpc libnghttp2-dev libssl-dev libedit-dev libyaml-dev zlib1g-dev
   libarchive-dev libseccomp-dev
 )
 # For `tests/run --core` alone.
-core_packages=(g++ cmake ninja-build python3 libfmt-dev libexpected-dev nlohmann-json3-dev libgtest-dev libgmock-dev)
+core_packages=(g++ cmake ninja-build python3 libfmt-dev nlohmann-json3-dev libgtest-dev libgmock-dev)
 gui_packages=(qt6-base-dev libqt6svg6 fonts-dejavu-core fonts-inter ${WAYLAND_DISPLAY:+qt6-wayland})
 # For `orrery classroom` alone, and for windows in it.
 class_packages=(python3-aiohttp)
 window_packages=(tigervnc-standalone-server novnc)
 # For `labs/page`: the core in a browser.
 page_packages=(
-  cmake ninja-build ccache python3 python3-pip libfmt-dev libexpected-dev nlohmann-json3-dev libjs-codemirror libdeflate-tools esbuild
+  cmake ninja-build ccache python3 python3-pip libfmt-dev nlohmann-json3-dev libjs-codemirror libdeflate-tools esbuild
   binaryen clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32
 )
 test_library_packages=(libgtest-dev libgmock-dev libbenchmark-dev)
@@ -285,5 +285,5 @@ build_page() {
   PYTHONPATH=$root/build/markdown-it python3 "$root/gui/browser/make_site.py" \
     --pyodide "$root/build/pyodide" --fflate "$root/build/fflate" "$module" "$root/build/site" \
     "$root/build/llvm/libcxxabi/LICENSE.TXT" "$root/build/fflate/LICENSE" \
-    /usr/share/doc/{libfmt-dev,libexpected-dev,nlohmann-json3-dev,wasi-libc,libjs-codemirror}/copyright
+    /usr/share/doc/{libfmt-dev,nlohmann-json3-dev,wasi-libc,libjs-codemirror}/copyright
 }

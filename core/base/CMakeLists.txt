@@ -6,7 +6,7 @@ orrery_library(base
     probes/live_variables.cc probes/value_walk.cc
     probes/condition_probe.cc probes/probe.cc probes/recording.cc switches/bug_recorder.cc text.cc strings/excerpt.cc strings/go_duration.cc strings/markup.cc strings/plural.cc
     strings/search_terms.cc strings/shell_quote.cc strings/split.cc strings/wide_text.cc
-  LINKS fmt::fmt tl::expected nlohmann_json::nlohmann_json)
+  LINKS fmt::fmt nlohmann_json::nlohmann_json)
 # Large: in a unit with the others it would change what g++ inlines in the B-tree.
 set_source_files_properties(json.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Only programs call it. As an object of its own, it does not make the public library need mimalloc.

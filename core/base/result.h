@@ -1,15 +1,14 @@
-// Result<T> holds either a value or an Error, for expected failures; internal bugs use assert.h. It is built on
-// tl::expected (std::expected in C++23). Errc follows etcd's list of client errors, so the error text and gRPC code
-// derive from it alone. Its remaining values are Orrery's own kinds of bad input.
+// Result<T> holds either a value or an Error, for expected failures; internal bugs use assert.h. Errc follows etcd's
+// list of client errors, so the error text and gRPC code derive from it alone. Its remaining values are Orrery's own
+// kinds of bad input.
 //   from: etcd api/v3rpc/rpctypes/error.go
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
 #include <utility>
-
-#include <tl/expected.hpp>
 
 #include "base/field_reflection.h"
 
@@ -118,7 +117,7 @@ struct Error {
 };
 
 template <class T>
-using Result = tl::expected<T, Error>;
+using Result = std::expected<T, Error>;
 
 // Returns etcd's error message, such as "etcdserver: key is not provided", or nothing for Orrery's own codes.
 std::string_view wire_text(Errc code);
@@ -131,16 +130,16 @@ int grpc_code(Errc code);
 int exit_status(const Error& error);
 
 // Returns an error with etcd's own message, for the first two groups of codes.
-inline tl::unexpected<Error> fail(Errc code) {
-  return tl::unexpected<Error>(Error{code, std::string(wire_text(code))});
+inline std::unexpected<Error> fail(Errc code) {
+  return std::unexpected<Error>(Error{code, std::string(wire_text(code))});
 }
 
-inline tl::unexpected<Error> fail(Errc code, std::string detail) {
-  return tl::unexpected<Error>(Error{code, std::move(detail)});
+inline std::unexpected<Error> fail(Errc code, std::string detail) {
+  return std::unexpected<Error>(Error{code, std::move(detail)});
 }
 
-inline tl::unexpected<Error> fail(Error error) {
-  return tl::unexpected<Error>(std::move(error));
+inline std::unexpected<Error> fail(Error error) {
+  return std::unexpected<Error>(std::move(error));
 }
 
 }  // namespace orrery

@@ -53,7 +53,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(depends
   # `orrery grade` compiles a student's function and links it with the core. Orrery::cluster needs fmt too.
-  g++ libfmt-dev libexpected-dev nlohmann-json3-dev libmimalloc-dev libedit-dev zlib1g-dev
+  g++ libfmt-dev nlohmann-json3-dev libmimalloc-dev libedit-dev zlib1g-dev
   libarchive-dev libseccomp-dev
   # The class server, and the labs in Python.
   python3 python3-aiohttp)

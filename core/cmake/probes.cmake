@@ -54,7 +54,7 @@ else()
 endif()
 file(GLOB tool_sources CONFIGURE_DEPENDS core/debugger/code_outline/*.h core/debugger/code_outline/*.cc)
 add_custom_command(OUTPUT ${ORRERY_PROBED}/add_probes
-  COMMAND ${ORRERY_HOST_COMPILER} -std=c++20 -O1 -I${PROJECT_SOURCE_DIR}/core
+  COMMAND ${ORRERY_HOST_COMPILER} -std=c++23 -O1 -I${PROJECT_SOURCE_DIR}/core
           ${PROJECT_SOURCE_DIR}/core/debugger/code_outline/add_probes.cc -o ${ORRERY_PROBED}/add_probes
   DEPENDS ${tool_sources} VERBATIM)
 

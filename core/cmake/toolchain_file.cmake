@@ -3,7 +3,7 @@
 # "headers FOLDER" or "libraries FOLDER". A relative path starts at the build folder.
 find_package(nlohmann_json REQUIRED)
 set(lines "compiler ${CMAKE_CXX_COMPILER}")
-foreach(target fmt::fmt tl::expected nlohmann_json::nlohmann_json)
+foreach(target fmt::fmt nlohmann_json::nlohmann_json)
   get_target_property(folders ${target} INTERFACE_INCLUDE_DIRECTORIES)
   list(TRANSFORM folders PREPEND "headers ")
   list(APPEND lines ${folders})

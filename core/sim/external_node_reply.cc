@@ -11,7 +11,7 @@
 namespace orrery::sim {
 namespace {
 
-tl::unexpected<Error> no_reply(std::string_view why) {
+std::unexpected<Error> no_reply(std::string_view why) {
   return fail(Errc::Syntax,
               text("cannot parse the recorded reply of a member's external program: {}", why));
 }

@@ -120,7 +120,7 @@ std::string text_of(const Payload& payload) {
 
 // -- parsing
 
-tl::unexpected<Error> unreadable(std::string_view why) {
+std::unexpected<Error> unreadable(std::string_view why) {
   return fail(Errc::Syntax,
               text("received a malformed message from another Orrery process: {}", why));
 }

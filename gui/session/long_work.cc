@@ -36,7 +36,7 @@ std::function<bool()> LongWork::look_up() {
   };
 }
 
-tl::unexpected<Error> LongWork::refusal() {
+std::unexpected<Error> LongWork::refusal() {
   return fail(Errc::InvalidState, "a command is still running; Escape stops it");
 }
 

@@ -35,7 +35,7 @@ class LongWork {
   // The interpreter's look-up function.
   std::function<bool()> look_up();
   // The error of an action that must wait for the work to end.
-  static tl::unexpected<Error> refusal();
+  static std::unexpected<Error> refusal();
 
  private:
   Poll poll_;

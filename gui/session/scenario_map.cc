@@ -283,7 +283,8 @@ void OutcomeMapPanel::choose_sheet(std::string_view verb, std::uint64_t id) {
 
 // A kind has one duration at a time, and the last fault stays.
 void OutcomeMapPanel::toggle_fault(std::string_view choice) {
-  const auto parsed = outcomes::parse_fault_choices(choice).map(outcomes::with_usual_durations);
+  const auto parsed =
+      outcomes::parse_fault_choices(choice).transform(outcomes::with_usual_durations);
   if (!parsed || *parsed == choices_) return;
   const outcomes::FaultChoice one = parsed->front();
   const bool was_on = std::ranges::count(choices_, one) > 0;

@@ -30,7 +30,7 @@ def functions_by_file(project: Project) -> dict[str, list[Function]]:
     with tempfile.TemporaryDirectory() as scratch:
         tool = f"{scratch}/list_functions"
         source = "core/debugger/code_outline/list_functions.cc"
-        subprocess.run([os.environ.get("CXX", "g++"), "-std=c++20", "-Icore", source, "-o", tool], cwd=ROOT, check=True)
+        subprocess.run([os.environ.get("CXX", "g++"), "-std=c++23", "-Icore", source, "-o", tool], cwd=ROOT, check=True)
         for file in project.files:
             listed = subprocess.run([tool, file], input=(ROOT / file).read_bytes(), capture_output=True, check=False)
             if listed.returncode != 0:

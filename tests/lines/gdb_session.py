@@ -28,8 +28,8 @@ def held_by(value: Any) -> Any:
         return held_by(value.referenced_value())
     if (kind.tag or "").startswith("std::optional<"):
         return held_by(value["_M_payload"]["_M_payload"]["_M_value"])
-    if (kind.tag or "").startswith("tl::expected<"):
-        return held_by(value["m_val"] if value["m_has_val"] else value["m_unexpect"]["m_val"])
+    if (kind.tag or "").startswith("std::expected<"):
+        return held_by(value["_M_val"] if value["_M_has_value"] else value["_M_unex"])
     return value
 
 

@@ -23,7 +23,7 @@ def output_of_program(sources: Path, files: list[str], folder: Path, program: Pa
     compiler = shlex.split(os.environ.get("CXX", "g++"))
     units = [str(sources / one) for one in files if not one.endswith((".h", ".hpp"))]
     search = [f"-I{one}" for one in (sources, folder, ROOT / "core")]
-    subprocess.run([*compiler, "-std=c++20", "-w", *search, *units, *more, "-o", str(program)], check=True)
+    subprocess.run([*compiler, "-std=c++23", "-w", *search, *units, *more, "-o", str(program)], check=True)
     done = subprocess.run([program], cwd=folder, check=True, stdout=subprocess.PIPE, errors="replace")
     return done.stdout.splitlines()
 

@@ -36,7 +36,7 @@ def compiler_in(build: Path) -> list[str]:
     if not zig.exists():
         pip = [sys.executable, "-m", "pip", "install", "--quiet", "--only-binary", ":all:", "--no-compile"]
         subprocess.run([*pip, "--target", str(zig.parent), ZIG], check=True)
-    command = [str(zig / "zig"), "clang", "-x", "c++", "-std=c++20", "-target", "arm64-apple-macos14", "-nostdinc"]
+    command = [str(zig / "zig"), "clang", "-x", "c++", "-std=c++23", "-target", "arm64-apple-macos14", "-nostdinc"]
     # core/cmake/targets.cmake passes -fexperimental-library on macOS.
     command += ["-fsyntax-only", "-fexperimental-library", "-ferror-limit=0", "-Wall", "-Werror"]
     command += [f"-D_LIBCPP_{setting}" for setting in LIBCXX_SETTINGS]

@@ -156,7 +156,7 @@ TEST(RemoteMembers, EveryArrivalRoundTripsThroughText) {
                           .request = rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{LeaseId(7)}),
                           .token = {}},
       version,
-      server::CallAnswer{.call = 6, .error = fail(Errc::NotLeader).value(), .response = {}}};
+      server::CallAnswer{.call = 6, .error = fail(Errc::NotLeader).error(), .response = {}}};
   for (const server::Payload& payload : payloads) {
     const Action action = Arrive{.sender = NodeId(0x8211f1d0f64f3269),
                                  .member = 1,

@@ -29,7 +29,7 @@ const Line& line_of(Version version) {
   return kReleaseLines.at(static_cast<std::size_t>(version));
 }
 
-tl::unexpected<Error> no_release(std::string_view word) {
+std::unexpected<Error> no_release(std::string_view word) {
   return fail(
       Errc::InvalidArgument,
       text("expected an etcd release from 3.4 to 3.7, such as v3.6.0, found {}", quoted(word)));

@@ -10,8 +10,8 @@ namespace {
 
 constexpr std::string_view kNoFile = "no such file or directory";
 
-tl::unexpected<Error> io_error(std::string_view operation, std::string_view path,
-                               std::string_view reason) {
+std::unexpected<Error> io_error(std::string_view operation, std::string_view path,
+                                std::string_view reason) {
   return fail(Errc::Io, text("{} {}: {}", operation, path, reason));
 }
 

@@ -16,7 +16,7 @@ namespace orrery::raft {
 
 // ---- 1. A proposal enters the leader's log
 
-static tl::unexpected<Error> proposal_dropped() {
+static std::unexpected<Error> proposal_dropped() {
   return fail(Errc::ProposalDropped, "raft proposal dropped");
 }
 

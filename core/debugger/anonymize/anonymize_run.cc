@@ -80,7 +80,7 @@ Result<sim::Action> changed(Pseudonyms& pseudonyms, const sim::Action& action,
   return sim::Action(std::move(*out));
 }
 
-tl::unexpected<Error> stopped_at(std::size_t step, const Error& error) {
+std::unexpected<Error> stopped_at(std::size_t step, const Error& error) {
   return fail(error.code, text("step {}: {}", step, error.detail));
 }
 

@@ -28,7 +28,7 @@ const FileType* file_type_of(const std::string& path) {
   return nullptr;
 }
 
-tl::unexpected<Error> lacks_add_on(std::string_view what) {
+std::unexpected<Error> lacks_add_on(std::string_view what) {
   return fail(Errc::Unsupported,
               text("this build of Orrery cannot {}; configure it with -DORRERY_ADD_ONS=ON", what));
 }

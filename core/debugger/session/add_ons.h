@@ -78,6 +78,6 @@ const AddOns& add_ons();
 // Null if the path is of no registered type.
 const FileType* file_type_of(const std::string& path);
 // `what` continues "this build of Orrery cannot".
-tl::unexpected<Error> lacks_add_on(std::string_view what);
+std::unexpected<Error> lacks_add_on(std::string_view what);
 
 }  // namespace orrery::course

@@ -117,7 +117,7 @@ Result<void> fuzz_without(const script::FuzzWithoutRule& request, script::Interp
   return {};
 }
 
-tl::unexpected<Error> may_not_listen() {
+std::unexpected<Error> may_not_listen() {
   return fail(Errc::InvalidState,
               "a script opened from a file is untrusted, so it may not start the API server. "
               "Type `listen` yourself, or use --trust");
@@ -343,9 +343,9 @@ script::Outcome FileSession::execute(const script::Command& command, std::string
       !script::has_trait(command.body, script::Trait::Replays))
     return execute(command, std::move(line));
   const Result<std::string> report =
-      has_function ? replay_edited_function().map(
+      has_function ? replay_edited_function().transform(
                          [](const script::FunctionReplay& one) { return one.report; })
-                   : replay_edited(check).map([&](const script::EditedReplay& one) {
+                   : replay_edited(check).transform([&](const script::EditedReplay& one) {
                        return script::report_of(one, program);
                      });
   script::Outcome outcome;

@@ -172,13 +172,13 @@ std::string mark_of(std::string_view student, std::string_view lab) {
 }
 
 std::optional<std::string> student_in(const std::string& file) {
-  const auto bytes = platform::read_file(file).map(script::utf8_text);
+  const auto bytes = platform::read_file(file).transform(script::utf8_text);
   if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
   return bytes->substr(kHandedTo.size(), bytes->find_first_of("\r\n") - kHandedTo.size());
 }
 
 std::optional<std::string> lab_named_in(const std::string& file) {
-  const auto bytes = platform::read_file(file).map(script::utf8_text);
+  const auto bytes = platform::read_file(file).transform(script::utf8_text);
   if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
   const std::vector<script::SourceLine> lines = script::lines_of(file, *bytes);
   if (lines.size() < 2 || !lines[1].text.starts_with(kOfLab)) return std::nullopt;

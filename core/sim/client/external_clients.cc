@@ -121,7 +121,7 @@ bool ExternalClients::receive(Effects& effects, const Packet& packet,
 
 // The member's process has ended, so fail every call that is waiting for it.
 void ExternalClients::lose(std::uint32_t via, std::vector<ExternalClientResponse>& responses) {
-  const Error gone = fail(Errc::Stopped).value();
+  const Error gone = fail(Errc::Stopped).error();
   std::vector<CallId> calls;
   for (const auto& [call_id, call] : calls_) {
     if (call.via == via) calls.push_back(call_id);

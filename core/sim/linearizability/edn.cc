@@ -129,13 +129,13 @@ std::size_t EdnReader::line() {
   return line_;
 }
 
-tl::unexpected<Error> EdnReader::syntax_error(const std::string& what) {
+std::unexpected<Error> EdnReader::syntax_error(const std::string& what) {
   const std::size_t before = at_ == 0 ? std::string_view::npos : text_.rfind('\n', at_ - 1);
   const std::size_t begin = before == std::string_view::npos ? 0 : before + 1;
   return fail(Errc::Corrupt, text("column {}: {}", at_ - begin + 1, what));
 }
 
-tl::unexpected<Error> EdnReader::ends_early(const std::string& expected) {
+std::unexpected<Error> EdnReader::ends_early(const std::string& expected) {
   const std::size_t last = text_.find_last_not_of(" \t\r\n");
   at_ = last == std::string_view::npos ? 0 : last + 1;
   counted_ = 0;

@@ -49,12 +49,12 @@ class EdnReader {
   // Consumes the next `count` characters.
   void skip(std::size_t count) { at_ += count; }
   // Reports an unexpected end of input, at the position after the last token.
-  tl::unexpected<Error> ends_early(const std::string& expected);
+  std::unexpected<Error> ends_early(const std::string& expected);
   // The line of the next token, or of the last error.
   std::size_t line();
 
  private:
-  tl::unexpected<Error> syntax_error(const std::string& what);
+  std::unexpected<Error> syntax_error(const std::string& what);
   Result<std::vector<Edn>> read_until(char closing, int depth);
   Result<Edn> read_one(int depth);
   Result<Edn> read_marked(int depth);

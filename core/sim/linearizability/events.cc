@@ -112,6 +112,20 @@ bool is_of_nemesis(const Edn& map) {
   return process != nullptr && process->text.find("nemesis") != std::string::npos;
 }
 
+// A history of one client may leave it unnamed.
+Result<void> read_process(const Edn& map, ClientEvent& event) {
+  const Edn* const process = map.find("process");
+  event.has_process = process != nullptr && process->kind != Edn::Kind::Nil;
+  if (!event.has_process) return {};
+  const auto number = whole_number<std::int64_t>(process->text);
+  if (!number) {
+    return fail(Errc::Corrupt, text("expected an integer in the event's :process field, found {}",
+                                    excerpt(to_text(*process))));
+  }
+  event.process = *number;
+  return {};
+}
+
 // {:process 3, :type :invoke, :f :read, :value nil}
 Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
   const Edn* const type = map.find("type");
@@ -129,18 +143,7 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
     if (const auto once = refuse_repeated_fields(map); !once) return fail(once.error());
   }
   ClientEvent out;
-  // A history of one client may leave it unnamed.
-  const Edn* const process = map.find("process");
-  if (process != nullptr && process->kind != Edn::Kind::Nil) {
-    const auto number = whole_number<std::int64_t>(process->text);
-    if (!number) {
-      return fail(Errc::Corrupt, text("expected an integer in the event's :process field, found {}",
-                                      excerpt(to_text(*process))));
-    }
-    out.process = *number;
-  } else {
-    out.has_process = false;
-  }
+  if (const auto read = read_process(map, out); !read) return fail(read.error());
   const auto known = type_of(type->text);
   if (!known) {
     return fail(Errc::Corrupt,

@@ -270,7 +270,7 @@ class Reader {
   std::optional<bool> has_keys_;
 };
 
-tl::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Error& error) {
+std::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Error& error) {
   return fail(error.code, text("{}:{}: {}", file, line, error.detail));
 }
 

@@ -48,7 +48,7 @@ Result<std::string> add_run(const std::string& folder, const std::string& run, b
   };
   return platform::make_folder(folder)
       .and_then([&] { return platform::with_lock_on(folder + "/1.orrery", add); })
-      .map([&] { return file; });
+      .transform([&] { return file; });
 }
 
 }  // namespace

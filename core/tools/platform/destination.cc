@@ -82,7 +82,7 @@ Result<std::string> write_new_file(const std::string& path, std::string_view byt
   std::string unused = path;
   for (int number = 2; holds_data(unused) && read_file(unused).value_or("") != bytes; ++number)
     unused = numbered_path(path, number);
-  return write_file(unused, bytes, how).map([&] { return unused; });
+  return write_file(unused, bytes, how).transform([&] { return unused; });
 }
 
 Result<void> check_destination(const std::string& path, const std::vector<std::string>& inputs) {

@@ -14,7 +14,7 @@
 namespace orrery::platform {
 
 // Returns an error that describes errno.
-inline tl::unexpected<Error> failed(std::string_view what, const std::string& path) {
+inline std::unexpected<Error> failed(std::string_view what, const std::string& path) {
   return fail(Errc::Io, text("{}: cannot {}: {}", path, what, std::strerror(errno)));
 }
 

@@ -33,7 +33,7 @@ mode_t mode_for(const std::string& path, bool is_private) {
   return ::stat(path.c_str(), &facts) == 0 ? facts.st_mode & 0777U : 0666U;
 }
 
-tl::unexpected<Error> too_long(const std::string& path, std::uint64_t max_bytes) {
+std::unexpected<Error> too_long(const std::string& path, std::uint64_t max_bytes) {
   return fail(Errc::LimitExceeded,
               text("{}: the file is larger than the limit of {} MB for this kind of input", path,
                    max_bytes / 1'000'000));

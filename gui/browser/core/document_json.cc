@@ -41,14 +41,14 @@ Json script_document(PageSession& session, const Json& question) {
   if (violation == 0) {
     const std::string file = "saved-script.crank";
     return text_or_error(
-        session.files().write_script(file).map([&] { return page_files()[file]; }));
+        session.files().write_script(file).transform([&] { return page_files()[file]; }));
   }
   Result<std::string> made;
   session.work("Writing the script.", [&](const ProgressCallback& progress) {
     const std::size_t until = std::min(violation, session.branch().length());
     made =
         gui::violation_script(session.timeline(), until, question.value("shrink", false), progress)
-            .map([](const auto& script) { return script.text; });
+            .transform([](const auto& script) { return script.text; });
   });
   return text_or_error(made);
 }

@@ -217,7 +217,7 @@ std::string figure_run_json(const gui::Figure& figure) {
   const auto saved =
       scene::is_numbered_branch(gui::branch_of(run).name)
           ? script::record_all(gui::only_current_branch(run), {})
-                .map([](const script::SavedRun& one) { return script::to_text(one); })
+                .transform([](const script::SavedRun& one) { return script::to_text(one); })
           : figure.run().saved_text();
   if (!saved) return figure_error(saved.error().detail);
   const std::vector<gui::FigureView>& views = figure.definition().views;

@@ -32,7 +32,7 @@ std::map<std::string, disk::Disk>& disks() {
   return all;
 }
 
-tl::unexpected<Error> missing(const std::string& path) {
+std::unexpected<Error> missing(const std::string& path) {
   return fail(Errc::NotFound, text("{}: the web app has no such file", path));
 }
 

@@ -31,8 +31,8 @@ const Result<std::vector<std::size_t>>& RequestFacts::matches(const std::string&
     std::ranges::copy(parsed->matches(index_, position(), searched_events_),
                       std::back_inserter(*matches_));
   } else {
-    matches_ =
-        parsed.map([&](const trace::EventFilter& one) { return one.matches(index_, position()); });
+    matches_ = parsed.transform(
+        [&](const trace::EventFilter& one) { return one.matches(index_, position()); });
   }
   filter_ = filter;
   searched_events_ = count;

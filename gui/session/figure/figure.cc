@@ -69,8 +69,8 @@ Result<void> check_braces(const script::SourceLine& caption) {
   return {};
 }
 
-tl::unexpected<Error> not_found_in(const script::SourceLine& line, std::string_view where,
-                                   std::string_view contents) {
+std::unexpected<Error> not_found_in(const script::SourceLine& line, std::string_view where,
+                                    std::string_view contents) {
   return script::fail_at({line.file, line.number, 1},
                          text("{} is not in {}:\n{}", quoted(trimmed(line.text)), where, contents),
                          Errc::Expectation);

@@ -50,7 +50,7 @@ KeywordLine split_keyword(const SourceLine& line) {
   return {line.text.substr(begin, end - begin), line.part(end)};
 }
 
-tl::unexpected<Error> malformed(const SourceLine& line, std::string_view message) {
+std::unexpected<Error> malformed(const SourceLine& line, std::string_view message) {
   return script::fail_at({line.file, line.number, 1}, message);
 }
 
@@ -147,7 +147,8 @@ class FigureParser {
 
   Result<void> take_setting(const std::string& keyword, const SourceLine& rest) {
     if (keyword == "view") {
-      return parse_view(rest).map([&](const FigureView& view) { out_.views.push_back(view); });
+      return parse_view(rest).transform(
+          [&](const FigureView& view) { out_.views.push_back(view); });
     }
     if (keyword == "height") {
       out_.height = whole_number<int>(trimmed(rest.text)).value_or(0);

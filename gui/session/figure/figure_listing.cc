@@ -172,7 +172,9 @@ class ListingCutter {
     all_ = plain_code::compared(out_.place.file->lines(), function_.first_line, before, after);
     // Folding hides a function that only serves the debugger.
     if (all_.empty()) all_.push_back({.code = "// ..."});
-    return choose_statements(all_, line.choices).map([&](const auto& chosen) { chosen_ = chosen; });
+    return choose_statements(all_, line.choices).transform([&](const auto& chosen) {
+      chosen_ = chosen;
+    });
   }
 
   // If the line is folded away, what is left of its statement stands for it, or else the one before.

@@ -116,7 +116,7 @@ Result<Figure> figure_with(const std::string& lines) {
   return parse_figure("own.figure",
                       "start\n  cluster 1\n  settle\n  draw keys\nstep Put\n  put a 1\n" + lines)
       .and_then(Figure::open)
-      .and_then([](Figure figure) { return figure.use(0).map([&] { return figure; }); });
+      .and_then([](Figure figure) { return figure.use(0).transform([&] { return figure; }); });
 }
 
 TEST(Listing, ShowsTheLinesThatRanWithTheirValues) {

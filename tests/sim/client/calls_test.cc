@@ -82,7 +82,7 @@ TEST(Calls, ASnapshotIsAssembledFromItsChunksInOrder) {
 TEST(Calls, ATimedOutCallIsNotRetried) {
   ClientFixture fixture;
   fixture.submit(get("a"));
-  CallAnswer no_leader{.call = 1, .error = fail(Errc::NoLeader).value(), .response = {}};
+  CallAnswer no_leader{.call = 1, .error = fail(Errc::NoLeader).error(), .response = {}};
   fixture.from_member(1, no_leader);
   fixture.from_member(2, no_leader);
   ASSERT_FALSE(fixture.client.timers().empty()) << "it pauses before the next round";

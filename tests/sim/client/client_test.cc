@@ -130,7 +130,7 @@ TEST(Client, ASecondAnswerChangesNothing) {
   const Call before = fixture.call();
 
   CallAnswer other = answer_to(1);
-  other.error = fail(Errc::Timeout).value();
+  other.error = fail(Errc::Timeout).error();
   fixture.from_member(1, other);
 
   EXPECT_EQ(fixture.call(), before);
@@ -264,7 +264,7 @@ TEST(Client, WatchesOnOneStreamAreToldApartByTheirIds) {
 
 CallAnswer unavailable(std::uint64_t call) {
   CallAnswer out{.call = call, .error = {}, .response = {}};
-  out.error = fail(Errc::NoLeader).value();
+  out.error = fail(Errc::NoLeader).error();
   return out;
 }
 

@@ -29,7 +29,7 @@ TEST(Client, ARejectedAuthTokenIsReplacedByANewLoginAndTheRequestIsRetried) {
   };
   fixture.from_member(1, token("first"));
   CallAnswer refused{.call = 1, .error = {}, .response = {}};
-  refused.error = fail(Errc::InvalidAuthToken).value();
+  refused.error = fail(Errc::InvalidAuthToken).error();
   fixture.from_member(1, refused);
   EXPECT_EQ(fixture.word(), "waiting");
   fixture.from_member(1, token("second"));

@@ -155,7 +155,7 @@ TEST(Json, AnErrorHasItsHttpStatusAndMessage) {
 
   fixture.server().deliver({.call_id = requests[0].call_id,
                             .message = {},
-                            .error = fail(Errc::EmptyKey).value(),
+                            .error = fail(Errc::EmptyKey).error(),
                             .is_last = true});
   fixture.server().flush();
 

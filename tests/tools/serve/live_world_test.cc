@@ -44,7 +44,7 @@ TEST(LiveWorld, ErrorsCarryTheirCode) {
   const CallId put = callers.put("", "world");
 
   ASSERT_NE(callers.answer_to(put), nullptr);
-  EXPECT_EQ(callers.answer_to(put)->error, Error(fail(Errc::EmptyKey).value()));
+  EXPECT_EQ(callers.answer_to(put)->error, Error(fail(Errc::EmptyKey).error()));
 }
 
 TEST(LiveWorld, AWatchReceivesEveryWriteToItsKeyThroughAnyMember) {
@@ -137,9 +137,9 @@ TEST(LiveWorld, CallsAndWatchesOnACrashedMemberFailWithAStoppedError) {
   const CallId put = callers.put("a", "1");
 
   ASSERT_NE(callers.answer_to(watch), nullptr);
-  EXPECT_EQ(callers.answer_to(watch)->error, Error(fail(Errc::Stopped).value()));
+  EXPECT_EQ(callers.answer_to(watch)->error, Error(fail(Errc::Stopped).error()));
   ASSERT_NE(callers.answer_to(put), nullptr);
-  EXPECT_EQ(callers.answer_to(put)->error, Error(fail(Errc::Stopped).value()));
+  EXPECT_EQ(callers.answer_to(put)->error, Error(fail(Errc::Stopped).error()));
 }
 
 TEST(LiveWorld, ARequestThatRequiresALeaderIsRefusedWithoutOne) {
@@ -153,7 +153,7 @@ TEST(LiveWorld, ARequestThatRequiresALeaderIsRefusedWithoutOne) {
                            .request = empty_put("a")});
 
   ASSERT_NE(callers.answer_to(9'000'000), nullptr);
-  EXPECT_EQ(callers.answer_to(9'000'000)->error, Error(fail(Errc::NoLeader).value()));
+  EXPECT_EQ(callers.answer_to(9'000'000)->error, Error(fail(Errc::NoLeader).error()));
 }
 
 TEST(LiveWorld, DisconnectedClientsAreRemoved) {
@@ -275,9 +275,9 @@ TEST(LiveWorld, InV35OnlyTheRightPasswordLogsInAndItIsNotRecordedInPlaintext) {
   ASSERT_NE(callers.answer_to(right), nullptr);
   EXPECT_FALSE(callers.answer_to(right)->error);
   ASSERT_NE(callers.answer_to(bad_login), nullptr);
-  EXPECT_EQ(callers.answer_to(bad_login)->error, Error(fail(Errc::AuthFailed).value()));
+  EXPECT_EQ(callers.answer_to(bad_login)->error, Error(fail(Errc::AuthFailed).error()));
   ASSERT_NE(callers.answer_to(stolen), nullptr);
-  EXPECT_EQ(callers.answer_to(stolen)->error, Error(fail(Errc::AuthFailed).value()));
+  EXPECT_EQ(callers.answer_to(stolen)->error, Error(fail(Errc::AuthFailed).error()));
   const auto run = callers.live().saved();
   ASSERT_TRUE(run);
   const std::string file = script::to_text(*run);
@@ -303,8 +303,8 @@ TEST(LiveWorld, WithAuthEnabledAPutNeedsAValidToken) {
   const CallId bad_login = callers.ask(empty_put("a"), "abc.1");
   const CallId right = callers.ask(empty_put("a"), token);
 
-  EXPECT_EQ(callers.answer_to(none)->error, Error(fail(Errc::UserEmpty).value()));
-  EXPECT_EQ(callers.answer_to(bad_login)->error, Error(fail(Errc::InvalidAuthToken).value()));
+  EXPECT_EQ(callers.answer_to(none)->error, Error(fail(Errc::UserEmpty).error()));
+  EXPECT_EQ(callers.answer_to(bad_login)->error, Error(fail(Errc::InvalidAuthToken).error()));
   EXPECT_FALSE(callers.answer_to(right)->error);
 }
 

@@ -29,7 +29,7 @@ namespace orrery::server {
 
 std::optional<LoginPhase> login_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   const auth::AuthStore& auth = context.memory.auth;
-  LoginCall& call = get<LoginCall>(handler.kind);
+  auto& call = get<LoginCall>(handler.kind);
   switch (call.phase) {
     // A member that lags would still accept an old password, so a login begins like a linearizable read.
     case LoginPhase::Admit:  // waits until the member serves clients

@@ -74,7 +74,7 @@ bool admit(Context& context, std::uint64_t no, HandlerLane& handler) {
   std::erase(memory.waiting_for_apply, no);
   // The port has stayed closed until the client gave up connecting, so its request must never take effect.
   if (handler.is_of_client() && !memory.client_port.is_open) {
-    handler.error = fail(Errc::Timeout).value();
+    handler.error = fail(Errc::Timeout).error();
     return false;
   }
   const auto checked = check_call(context, handler);
@@ -101,7 +101,7 @@ ToAnswer refuse(HandlerLane& handler, Error error) {
 }
 
 ToAnswer refuse(HandlerLane& handler, Errc why) {
-  return refuse(handler, fail(why).value());
+  return refuse(handler, fail(why).error());
 }
 
 void resume_at_answer(Member& member, std::uint64_t no) {

@@ -37,7 +37,7 @@ void end_own_call(Context& context, const HandlerLane& handler) {
     retry_compaction(context);
   const auto* alarm = get_if<MaintenanceCall>(&handler.kind);
   if (alarm != nullptr && alarm->over_quota_request != 0)
-    wake_handler(context, alarm->over_quota_request, fail(Errc::NoSpace).value(), {});
+    wake_handler(context, alarm->over_quota_request, fail(Errc::NoSpace).error(), {});
 }
 
 }  // namespace orrery::server

@@ -51,7 +51,7 @@ bool active_before(const VolatileState& memory, NodeId id, Nanos start) {
 }
 
 Error why_timed_out(const Context& context, const HandlerLane& handler) {
-  if (!has_found_no_leader(context, handler)) return fail(likely_cause(context, handler)).value();
+  if (!has_found_no_leader(context, handler)) return fail(likely_cause(context, handler)).error();
   if (context.release_does(Change::ContextErrorsHaveStatus))
     return {Errc::Timeout, std::string(kContextDeadline)};
   return {Errc::Unmapped, std::string(kContextDeadline)};

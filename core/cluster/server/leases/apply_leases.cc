@@ -52,7 +52,7 @@ ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& requ
   // A revocation that was thought lost, and proposed again, can be in the log twice.
   /// Go on only if the lease exists.
   if (!memory.lessor.leases().contains(request.id)) {
-    return refuse(lane, fail(Errc::LeaseNotFound).value());
+    return refuse(lane, fail(Errc::LeaseNotFound).error());
   }
   std::vector<Blob> keys = memory.lessor.keys_of(request.id);
   /// Bug #6558: each member deletes the keys in an order of its own. That matters if `keys.size()` is above 1.

@@ -34,7 +34,7 @@ Error not_primary() {
 }
 
 std::optional<Error> why_too_late(const Context& context, const HandlerLane& handler) {
-  if (context.now() >= handler.deadline) return fail(Errc::Timeout).value();
+  if (context.now() >= handler.deadline) return fail(Errc::Timeout).error();
   if (was_replaced(context)) return not_primary();
   return std::nullopt;
 }

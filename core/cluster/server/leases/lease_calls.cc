@@ -84,7 +84,7 @@ std::optional<LeaseQueryPhase> lease_query_call(Context& context, std::uint64_t 
                                                 HandlerLane& handler) {
   const auto* ttl = lease_request<rpc::LeaseTimeToLiveRequest>(handler.request);
   const bool wants_list = ttl == nullptr;
-  LeaseQueryCall& call = get<LeaseQueryCall>(handler.kind);
+  auto& call = get<LeaseQueryCall>(handler.kind);
   switch (call.phase) {
     case LeaseQueryPhase::Admit:  // waits until the member serves clients
       if (!admit(context, no, handler)) return LeaseQueryPhase::Answer;

@@ -47,7 +47,7 @@ RenewPhase forward_renewal(Context& context, std::uint64_t no, HandlerLane& hand
 std::optional<RenewPhase> renew_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   lease::Lessor& lessor = context.memory.lessor;
   const LeaseId id = renewed(handler);
-  RenewCall& call = get<RenewCall>(handler.kind);
+  auto& call = get<RenewCall>(handler.kind);
   switch (call.phase) {
     case RenewPhase::Admit:  // waits until the member serves clients
       if (!admit(context, no, handler)) return RenewPhase::Answer;

@@ -240,7 +240,7 @@ MaintenancePhase defragment(Context& context, std::uint64_t no, HandlerLane& han
 std::optional<MaintenancePhase> maintenance_call(Context& context, std::uint64_t no,
                                                  HandlerLane& handler) {
   const auto& request = get<rpc::MaintenanceRequest>(handler.request);
-  MaintenanceCall& call = get<MaintenanceCall>(handler.kind);
+  auto& call = get<MaintenanceCall>(handler.kind);
   switch (call.phase) {
     case MaintenancePhase::Admit:  // waits until the member serves clients
       if (!admit(context, no, handler)) return MaintenancePhase::Answer;

@@ -273,7 +273,7 @@ rpc::ClusterResponse serve_cluster(const Context& context, const ClusterCall& ca
 
 std::optional<ClusterPhase> cluster_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   const auto& request = get<rpc::ClusterRequest>(handler.request);
-  ClusterCall& call = get<ClusterCall>(handler.kind);
+  auto& call = get<ClusterCall>(handler.kind);
   switch (call.phase) {
     case ClusterPhase::Admit:  // waits until the member serves clients
       if (!admit(context, no, handler)) return ClusterPhase::Answer;

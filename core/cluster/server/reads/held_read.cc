@@ -22,7 +22,7 @@ void resume_held_read(Context& context, HandlerLane& handler, ReadCall& call) {
   /// True if no user or role has changed during the read.
   if (held.auth_revision == context.memory.auth.revision()) return;
   handler.response = {};
-  handler.error = fail(Errc::AuthOldRevision).value();
+  handler.error = fail(Errc::AuthOldRevision).error();
 }
 
 void show_pages_to_held_reads(Context& context, const backend::CommitPlan& plan) {

@@ -104,7 +104,7 @@ bool take_leader_change(const Context& context, ReadLane& lane) {
 
 // A read changes nothing, so its client can safely try again.
 ReadPhase fail_round(ReadLane& lane, Errc why) {
-  lane.error = fail(why).value();
+  lane.error = fail(why).error();
   lane.leader_changed = false;
   return ReadPhase::Release;
 }

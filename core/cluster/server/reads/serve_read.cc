@@ -78,7 +78,7 @@ void read_and_close(Context& context, HandlerLane& handler, const mvcc::ReadTxn&
 //   changes in between, Orrery refuses the read for its old auth revision, and the client must retry it.
 std::optional<ReadCallPhase> read_call(Context& context, std::uint64_t no, HandlerLane& handler) {
   VolatileState& memory = context.memory;
-  ReadCall& call = get<ReadCall>(handler.kind);
+  auto& call = get<ReadCall>(handler.kind);
   switch (call.phase) {
     case ReadCallPhase::Admit:  // waits until the member serves clients
       if (!admit(context, no, handler)) return ReadCallPhase::Answer;

@@ -109,7 +109,7 @@ bool waits_for_no_space_alarm(Context& context) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
   if (lane.error) return false;
-  lane.error = fail(Errc::NoSpace).value();
+  lane.error = fail(Errc::NoSpace).error();
   if (memory.alarms.any(rpc::AlarmType::NoSpace)) return false;
   raise_no_space(context, memory.waiters.contains(lane.request_id) ? lane.request_id : 0);
   return true;

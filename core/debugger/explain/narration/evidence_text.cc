@@ -144,7 +144,7 @@ void add_named_in(std::string_view sentence, const sim::World& world, Evidence& 
     if (sentence.find(name) != std::string_view::npos) evidence.add({.kind = value});
   };
   for (const auto& [code, value] : kValuesBehindErrors)
-    add_if_named(describe_error(fail(code).value()), value);
+    add_if_named(describe_error(fail(code).error()), value);
   for (const auto& [name, value] : kValueNames) add_if_named(name, value);
 }
 

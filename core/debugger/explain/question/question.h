@@ -67,7 +67,7 @@ struct OutcomeCheck {
 };
 
 // The error of work on a question that its ProgressCallback has canceled.
-inline tl::unexpected<Error> question_canceled() {
+inline std::unexpected<Error> question_canceled() {
   return fail(Errc::Budget, "the question was stopped before it had an answer");
 }
 

@@ -387,7 +387,7 @@ std::string absent_error(std::string words, const Askables& all, const sim::Worl
   std::ranges::transform(words, words.begin(), lower_case);
   for (auto code = Errc::EmptyKey; code != Errc::Unavailable;
        code = static_cast<Errc>(static_cast<int>(code) + 1)) {
-    const std::string message = narration::describe_error(fail(code).value());
+    const std::string message = narration::describe_error(fail(code).error());
     const auto has_it = [&](std::string_view error) {
       return error.find(message) != std::string_view::npos;
     };

@@ -351,7 +351,7 @@ bool may_be_committed(const sim::World& world, std::uint64_t id, Index last) {
     if (log.committed() >= last) return has_it(log) || is_proposal_in_message(world, id, true);
   }
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up() && stored_log(world.member(no)).map(has_it).value_or(false))
+    if (!world.member(no).up() && stored_log(world.member(no)).transform(has_it).value_or(false))
       return true;
   }
   return is_proposal_alive(world, id);

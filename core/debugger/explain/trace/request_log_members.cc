@@ -64,7 +64,7 @@ void RequestLog::observe_crash(const Scene& scene) {
     const auto known = handlers_.find(key_on(scene.before, scene.member, no));
     if (known == handlers_.end()) continue;
     crashed(known->second);
-    if (handler.is_own()) end_request(known->second.request, fail(Errc::Stopped).value(), {});
+    if (handler.is_own()) end_request(known->second.request, fail(Errc::Stopped).error(), {});
   }
   for (const auto& [watcher_key, watcher] : scene.was->watches.watchers()) {
     const auto known = watchers_.find(

@@ -37,7 +37,7 @@ RequestNumber RequestLog::begin_watch(std::uint32_t client, std::uint64_t number
 void RequestLog::end_watch(RequestNumber no, const rpc::WatchResponse& last) {
   std::optional<Error> error;
   if (!last.cancel_reason.empty()) error = error_of_reason(last.cancel_reason);
-  if (last.compact_revision > 0) error = fail(Errc::Compacted).value();
+  if (last.compact_revision > 0) error = fail(Errc::Compacted).error();
   end_request(no, error, {});
   edit(no).revision = last.compact_revision;
 }

@@ -89,7 +89,7 @@ void name_announced_endpoints(Arguments& arguments, const sim::World& world) {
   arguments.set("--endpoints", joined(items, ","));
 }
 
-tl::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word) {
+std::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word) {
   const std::string what = text("there is no member {}", word);
   if (word.find(':') == std::string_view::npos) return fail(Errc::InvalidArgument, what);
   std::vector<std::string> known;

@@ -44,7 +44,8 @@ DueFault due_fault(const PlainCommand& fault, const sim::World& world) {
   if (!command) return {.line = to_text(without_duration(fault)), .actions = fail(command.error())};
   if (command->row->actions != nullptr)
     return {to_text(*command), command->row->actions(world, command->arguments)};
-  return {to_text(*command), submission_of(*command, world).map([](const sim::Submit& submit) {
+  return {to_text(*command),
+          submission_of(*command, world).transform([](const sim::Submit& submit) {
             return Actions{.all = {submit}};
           })};
 }

@@ -52,7 +52,7 @@ Result<std::string> hidden(const sim::World& world, const std::string& user,
     return password;
   // A member would take a bare hash for the password that it stands for, so that is hashed even in 3.4.
   if (world.config().version == server::Version::V3_4 && !is_hash) return password;
-  return hidden_word(world, user, password).map([&](const std::string& hash) {
+  return hidden_word(world, user, password).transform([&](const std::string& hash) {
     return with_hash_label(hash, world);
   });
 }

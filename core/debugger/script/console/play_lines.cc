@@ -56,7 +56,7 @@ Outcome play_lines(Interpreter& on, const Script& script) {
   const auto execute = [&](const ScriptCursor& at) {
     const Outcome one = on.execute(at.command(script));
     out.pieces.insert(out.pieces.end(), one.pieces.begin(), one.pieces.end());
-    return check_outcome(one, script.blocks[at.block()], at.index()).map([&] { return one; });
+    return check_outcome(one, script.blocks[at.block()], at.index()).transform([&] { return one; });
   };
   const auto compare = [&](std::size_t block, const Outcome& printed) -> Result<void> {
     if (compare_output(script.file, script.blocks[block], output_of(printed))) return {};

@@ -56,7 +56,7 @@ std::string kind_of(const std::string& described) {
   return inside.size() < 2 ? first : first + " " + inside.substr(1);
 }
 
-tl::unexpected<Error> not_awaited() {
+std::unexpected<Error> not_awaited() {
   return fail(Errc::Budget, "the search was stopped before it found the answer");
 }
 

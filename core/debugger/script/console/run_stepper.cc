@@ -148,12 +148,12 @@ Result<RunStop> RunStepper::advance(const RunGoal& goal, std::optional<Nanos> un
   return RunStop::Reached;
 }
 
-tl::unexpected<Error> RunStepper::stopped() const {
+std::unexpected<Error> RunStepper::stopped() const {
   return fail(Errc::Budget, text("the command was stopped at step {}, at virtual time {}",
                                  timeline().position(), clock_text(world().now())));
 }
 
-tl::unexpected<Error> RunStepper::out_of_budget(std::string_view what) const {
+std::unexpected<Error> RunStepper::out_of_budget(std::string_view what) const {
   return fail(
       Errc::Budget,
       text("{}: did not finish within the limit of {} simulation steps; stopped at virtual time {}",

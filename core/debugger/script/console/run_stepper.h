@@ -37,8 +37,8 @@ class RunStepper : public DebuggedRun, public CommandOutput {
   Result<RunStop> advance(const RunGoal& goal, std::optional<Nanos> until);
   // Whether the last step hit a breakpoint, in which case the caller must stop stepping.
   bool break_met() const { return breakpoint_set().has_stopped(); }
-  tl::unexpected<Error> out_of_budget(std::string_view what) const;
-  tl::unexpected<Error> stopped() const;  // canceled by the LookUp callback
+  std::unexpected<Error> out_of_budget(std::string_view what) const;
+  std::unexpected<Error> stopped() const;  // canceled by the LookUp callback
 
   // Registers a conditional fault, which fires whichever command advances the world.
   void await(Condition condition) { conditions().add_at_cursor(std::move(condition), timeline()); }

@@ -222,7 +222,7 @@ Explored explore_by_waiting(const sim::World& from, const Expression& condition,
   return Explorer(condition, reach, progress_callback).wait_from(from);
 }
 
-tl::unexpected<Error> never_had_value(const Expression& condition, const sim::World& world) {
+std::unexpected<Error> never_had_value(const Expression& condition, const sim::World& world) {
   const auto value = holds(condition, WorldTerms(world));
   return fail(Errc::Budget, text("{} never had a value{}", to_text(condition),
                                  value ? "" : ": " + value.error().detail));

@@ -39,6 +39,6 @@ Explored explore_by_waiting(const sim::World& from, const Expression& condition,
                             const ProgressCallback& progress_callback);
 
 // The verdict of a search whose condition names something that never existed, which is not the same as false.
-tl::unexpected<Error> never_had_value(const Expression& condition, const sim::World& world);
+std::unexpected<Error> never_had_value(const Expression& condition, const sim::World& world);
 
 }  // namespace orrery::script

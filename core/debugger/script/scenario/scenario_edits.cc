@@ -34,7 +34,7 @@ std::vector<std::size_t> branch_lengths(const sim::Timeline& timeline) {
   return out;
 }
 
-tl::unexpected<Error> edit_stopped() {
+std::unexpected<Error> edit_stopped() {
   return fail(Errc::Budget, "the edit was stopped, and the scenario is as it was");
 }
 

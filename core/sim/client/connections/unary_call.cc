@@ -176,7 +176,7 @@ void attempt_failed(ClientContext& context, std::uint64_t number, Setback setbac
   if (setback.kind == Setback::Kind::Refused && !was_unread)
     setback.kind = Setback::Kind::ConnectionBroke;
   const Route route = route_of(call, number);
-  const Error error = setback.error.value_or(fail(Errc::Unavailable).value());
+  const Error error = setback.error.value_or(fail(Errc::Unavailable).error());
 
   // A call that does not wait for a ready connection gets one attempt.
   if (!waits_for_ready(call)) {
@@ -228,7 +228,7 @@ void finish(ClientContext& context, std::uint64_t number, CallAnswer answer) {
 }
 
 void abandon(ClientContext& context, std::uint64_t number) {
-  finish(context, number, {number, fail(Errc::Unavailable).value(), {}});
+  finish(context, number, {number, fail(Errc::Unavailable).error(), {}});
 }
 
 // ---- Details

@@ -105,7 +105,7 @@ Error error_at_deadline(const ClientContext& context, const Call& call) {
   const server::EndpointStates& endpoints = context.effects.endpoints();
   const bool waits_for_leader = !call.auth.is_pending && endpoints.leaderless.has(call.via) &&
                                 !endpoints.silent.has(call.via);
-  if (promotes && call.style.as_etcdctl && waits_for_leader) return fail(Errc::NoLeader).value();
+  if (promotes && call.style.as_etcdctl && waits_for_leader) return fail(Errc::NoLeader).error();
   return deadline_exceeded(context);
 }
 

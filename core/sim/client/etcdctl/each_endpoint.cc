@@ -96,7 +96,7 @@ bool searches_on(ClientContext& context, std::uint64_t number, const server::Cal
     call.via = call.endpoints[call.attempts++];
   } else {
     finish(context, number,
-           {.call = number, .error = fail(Errc::NotLeader).value(), .response = {}});
+           {.call = number, .error = fail(Errc::NotLeader).error(), .response = {}});
     return true;
   }
   context.library.send_call(context, number);

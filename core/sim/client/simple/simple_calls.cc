@@ -189,7 +189,7 @@ void connection_lost(ClientContext& context, std::uint64_t number, bool refused)
     return;
   }
   if (!refused && gives_up_login(context, call))
-    return login_refused(context, number, failed(fail(Errc::Unavailable).value()));
+    return login_refused(context, number, failed(fail(Errc::Unavailable).error()));
   const bool harmless = refused || call.auth.is_pending || may_repeat(context, call.request) ||
                         !call.plan.lists_members_at.empty();
   if (call.login_for_watch != 0 && call.style.as_etcdctl &&
@@ -197,7 +197,7 @@ void connection_lost(ClientContext& context, std::uint64_t number, bool refused)
     return login_refused(context, number, failed(deadline_exceeded(context)));
   // A watch reconnects and logs in again by itself, so only one login runs at a time.
   if (call.login_for_watch != 0 || !harmless)
-    return finish(context, number, failed(fail(Errc::Unavailable).value()));
+    return finish(context, number, failed(fail(Errc::Unavailable).error()));
   reconnect(context, number);
 }
 

@@ -169,14 +169,14 @@ void reopen_with_new_token(ClientContext& context, std::uint32_t from, std::uint
                            Errc why) {
   context.send(from, server::CallReset{.number = stream, .is_watch = true});
   resume_watches(context, live_watches(context, from, stream),
-                 {Setback::Kind::ErrorResponse, from, fail(why).value()});
+                 {Setback::Kind::ErrorResponse, from, fail(why).error()});
 }
 
 }  // namespace
 
 void refused_by_learner(ClientContext& context, std::uint32_t from, std::uint64_t stream) {
   resume_watches(context, live_watches(context, from, stream),
-                 {Setback::Kind::ErrorResponse, from, fail(Errc::NotForLearner).value()});
+                 {Setback::Kind::ErrorResponse, from, fail(Errc::NotForLearner).error()});
 }
 
 void Client::on(ClientContext& context, std::uint32_t from, const server::WatchAnswer& answer) {

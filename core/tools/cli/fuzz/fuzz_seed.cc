@@ -222,9 +222,8 @@ Result<std::string> save_warning(const FuzzCommand& command, std::uint64_t seed)
   Shortening shortening;
   const fuzz::FuzzFind shorter =
       fuzz::shrink(*result->find, shrink_budget(command), shortening.progress_callback());
-  return keep_run(command, shorter, seed, "-warning.orrery").map([&](const std::string& file) {
-    return go_raft_warned(shorter, seed, file);
-  });
+  return keep_run(command, shorter, seed, "-warning.orrery")
+      .transform([&](const std::string& file) { return go_raft_warned(shorter, seed, file); });
 }
 
 std::string to_bytes(const SeedReport& report) {

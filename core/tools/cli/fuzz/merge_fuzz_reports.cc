@@ -129,7 +129,7 @@ Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
   return {};
 }
 
-tl::unexpected<Error> no_line(const std::string& file, std::size_t number, std::string_view line) {
+std::unexpected<Error> no_line(const std::string& file, std::size_t number, std::string_view line) {
   return fail(Errc::Syntax,
               text("{}:{}: expected a line that `orrery fuzz --json` writes, found {}", file,
                    number, excerpt(line)));

@@ -173,7 +173,7 @@ Result<ProbeOutput> probe_under(RealDebugger debugger, const DebuggerPlan& plan)
   if (temporary.folder().empty())
     return fail(Errc::InvalidState, "no temporary folder could be made");
   const std::string folder = temporary.folder() + "/";
-  return run_debugger(debugger, plan, folder).map([&] {
+  return run_debugger(debugger, plan, folder).transform([&] {
     return ProbeOutput{without_quoting(platform::read_file(folder + "lines").value_or("")),
                        platform::read_file(folder + "printed").value_or("")};
   });

@@ -175,7 +175,7 @@ std::vector<std::string> command_for(const Sources& sources, const Toolchain& to
                                "CCACHE_DISABLE=1",
                                "TMPDIR=" + platform::folder_of(sources.program),
                                tools.compiler,
-                               "-std=c++20",
+                               "-std=c++23",
                                "-O1",
                                "-w",
                                "-fdiagnostics-color=never",
@@ -209,7 +209,7 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
                                "-fwasm-exceptions",
                                "-mbulk-memory",
                                "-mnontrapping-fptoint",
-                               "-std=c++20",
+                               "-std=c++23",
                                "-O0",  // otherwise the whole core is optimized again
                                "-w",
                                "-DFMT_HEADER_ONLY",
@@ -230,11 +230,11 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
   return out;
 }
 
-tl::unexpected<Error> refusal(const Sources& sources, const std::string& why) {
+std::unexpected<Error> refusal(const Sources& sources, const std::string& why) {
   return fail(Errc::InvalidArgument, text("{}: {}", sources.file, why));
 }
 
-tl::unexpected<Error> refusal_of_include(const Sources& sources, const std::string& foreign) {
+std::unexpected<Error> refusal_of_include(const Sources& sources, const std::string& foreign) {
   return refusal(
       sources,
       text("the file includes {}, but only the standard library and Orrery's core headers are "
@@ -264,8 +264,8 @@ std::string link_error_in(std::string_view report, const std::string& name) {
 
 // Returns the line that shows that a failed build would have failed with any submission, or an empty string.
 std::string toolchain_error_in(std::string_view report, const std::string& name) {
-  constexpr std::array<std::string_view, 4> kMissing{
-      "cannot find -l", "error: fmt/core.h", "error: tl/expected.hpp", "error: nlohmann/json"};
+  constexpr std::array<std::string_view, 4> kMissing{"cannot find -l", "error: fmt/core.h",
+                                                     "error: nlohmann/json"};
   const auto lines = lines_in(report);
   const auto first_with = [&](std::string_view sign) {
     const auto has = [&](std::string_view line) {
@@ -286,9 +286,9 @@ std::string toolchain_error_in(std::string_view report, const std::string& name)
 }
 
 // Explains why the compiler failed. `copy` is the file that it compiled, and `source` is that file's text.
-tl::unexpected<Error> compile_failure(const Sources& sources, const Toolchain& tools,
-                                      std::string_view report, const std::string& copy,
-                                      std::string_view source) {
+std::unexpected<Error> compile_failure(const Sources& sources, const Toolchain& tools,
+                                       std::string_view report, const std::string& copy,
+                                       std::string_view source) {
   if (has_run_out(report, sources.name)) {
     return refusal(
         sources,

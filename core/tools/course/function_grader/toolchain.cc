@@ -114,7 +114,7 @@ Result<Toolchain> find_toolchain(const std::string& build) {
   if (!out.compiler.empty()) return out;
   return fail(
       Errc::Io,
-      "grading C++ needs a compiler, and PATH has no c++, g++ or clang++. Install g++ 11 or "
+      "grading C++ needs a compiler, and PATH has no c++, g++ or clang++. Install g++ 16 or "
       "later (without root: the package gxx of conda-forge) and grade again");
 }
 

@@ -8,7 +8,7 @@
 
 namespace orrery::raft_script {
 
-tl::unexpected<Error> argument_error(std::string why) {
+std::unexpected<Error> argument_error(std::string why) {
   return fail(Errc::InvalidArgument, std::move(why));
 }
 

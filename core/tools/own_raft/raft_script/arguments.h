@@ -12,7 +12,7 @@
 
 namespace orrery::raft_script {
 
-tl::unexpected<Error> argument_error(std::string why);
+std::unexpected<Error> argument_error(std::string why);
 
 // A node of the group by its id.
 Result<NodeId> node_of(Environment& environment, std::string_view word);

@@ -19,7 +19,7 @@
 namespace orrery::platform {
 namespace {
 
-tl::unexpected<Error> damaged_archive() {
+std::unexpected<Error> damaged_archive() {
   return fail(Errc::Corrupt, "the archive is damaged or truncated");
 }
 
@@ -164,7 +164,7 @@ class ArchiveReader {
     return reason == nullptr ? "" : reason;
   }
 
-  tl::unexpected<Error> read_error(int status) {
+  std::unexpected<Error> read_error(int status) {
     has_failed_ = status == ARCHIVE_FATAL;
     if (!error_message().starts_with("Unsupported")) return damaged_archive();
     return fail(Errc::Unsupported,

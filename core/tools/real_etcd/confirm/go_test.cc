@@ -20,7 +20,7 @@
 namespace orrery::real_etcd {
 namespace {
 
-tl::unexpected<Error> beyond_framework(std::string_view what) {
+std::unexpected<Error> beyond_framework(std::string_view what) {
   return fail(Errc::Unsupported, text("etcd's end-to-end framework cannot {}", what));
 }
 

@@ -32,7 +32,7 @@ bool performs_actions(std::string_view name) {
 
 }  // namespace
 
-tl::unexpected<Error> unmapped(std::string reason) {
+std::unexpected<Error> unmapped(std::string reason) {
   return fail(Errc::Unavailable, std::move(reason));
 }
 

@@ -15,7 +15,7 @@
 namespace orrery::real_etcd {
 
 // The error for a command that real etcd cannot follow.
-tl::unexpected<Error> unmapped(std::string reason);
+std::unexpected<Error> unmapped(std::string reason);
 
 class Planner {
  public:

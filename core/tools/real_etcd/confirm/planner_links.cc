@@ -7,7 +7,7 @@
 namespace orrery::real_etcd {
 namespace {
 
-tl::unexpected<Error> not_between_members() {
+std::unexpected<Error> not_between_members() {
   return unmapped(
       "only the links between members can be held or degraded; a client's link can only be cut");
 }

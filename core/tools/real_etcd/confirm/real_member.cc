@@ -50,7 +50,7 @@ Result<RealMember::Port> RealMember::reserve_port(PortRange& ports) {
 
 Result<std::uint16_t> RealMember::proxy_port(PortRange& ports) {
   if (ports.is_any()) return std::uint16_t{0};
-  return reserve_port(ports).map([](const Port& free) { return free.number; });
+  return reserve_port(ports).transform([](const Port& free) { return free.number; });
 }
 
 Result<std::unique_ptr<RealMember>> RealMember::create(std::uint32_t no, const std::string& folder,

@@ -70,7 +70,7 @@ Result<Value> file_term(std::string_view name, const RealMember& member) {
   return platform::read_data_dir(member.data_dir())
       .and_then(name == "commit_on_disk" ? script::stored_commit_index
                                          : script::stored_consistent_index)
-      .map([](Index index) { return signed_value(index.value()); });
+      .transform([](Index index) { return signed_value(index.value()); });
 }
 
 Value real_history_term(std::string_view name, RealMember& member,
@@ -155,7 +155,8 @@ Result<Value> RealTerms::operator()(std::string_view name,
   if (is_file_term(name)) return file_term(name, *members_.at(member));
   if (script::is_of_history(name)) return real_history_term(name, *members_.at(member), arguments);
   if (name == "cluster_version")
-    return members_.at(member)->cluster_version().map([](const auto& one) { return Value(one); });
+    return members_.at(member)->cluster_version().transform(
+        [](const auto& one) { return Value(one); });
   if (is_range_term(name)) return key_term(name, member, arguments);
   if (is_service_term(name)) return service_term(name, member, arguments);
   return member_term(name, member, arguments);

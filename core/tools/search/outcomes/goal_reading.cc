@@ -137,7 +137,7 @@ Result<void> check_subject(const script::Expression& condition, const script::St
       term.arguments.empty() ? nullptr : text_at(condition, term.arguments[0]);
   if (name == nullptr || name->empty()) return {};
   if (term.name == "violations")
-    return script::WorldTerms(end)(term.name, {*name}).map([](const script::Value&) {});
+    return script::WorldTerms(end)(term.name, {*name}).transform([](const script::Value&) {});
   const script::Kind kind = script::find_term(term.name)->parameters.front();
   const bool is_member = *name == "leader" || script::member_number(end, *name) != 0;
   const bool exists =

@@ -124,8 +124,8 @@ void add_unmeasured_names(MetricsText& out, const server::Member& member) {
             "Requests for /metrics in progress (always 1).", 1);
   out.add_unmeasured("promhttp_metric_handler_requests_total", kCounter, R"(code="200")");
   out.add_unmeasured("go_gc_duration_seconds", "summary");
-  out.label("go_info", "Orrery is written in C++20, so it has no Go version.", "version", "none");
-  out.label("etcd_server_go_version", "Orrery is written in C++20, so it has no Go version.",
+  out.label("go_info", "Orrery is written in C++23, so it has no Go version.", "version", "none");
+  out.label("etcd_server_go_version", "Orrery is written in C++23, so it has no Go version.",
             "server_go_version", "none");
   for (const std::string_view name : kProxyLevels) {
     out.gauge(name, "Applies only to etcd's gRPC proxy.", 0);

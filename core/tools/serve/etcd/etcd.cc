@@ -53,7 +53,7 @@ GoFlags::Variables variables_of_process() {
 
 int print_version(const server::Release& release) {
   platform::out(
-      text("etcd Version: {}\nGit SHA: none, this is Orrery {}\nGo Version: none, C++20\n"
+      text("etcd Version: {}\nGit SHA: none, this is Orrery {}\nGo Version: none, C++23\n"
            "Go OS/Arch: linux/amd64\n",
            server::release_of(release), orrery::release()));
   return platform::kHolds;

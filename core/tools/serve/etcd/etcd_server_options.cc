@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::uint32_t kMaxEtcdMembers = 9;
 
-tl::unexpected<Error> not_here(std::string message) {
+std::unexpected<Error> not_here(std::string message) {
   return fail(Errc::InvalidArgument, std::move(message));
 }
 

@@ -147,8 +147,8 @@ SettingKind kind_for(GoType type) {
   return SettingKind::Text;
 }
 
-tl::unexpected<Error> type_error(const FileSetting& setting, std::string_view go_type,
-                                 bool wants_number = false) {
+std::unexpected<Error> type_error(const FileSetting& setting, std::string_view go_type,
+                                  bool wants_number = false) {
   const SettingGroup* group = group_of(setting.name);
   std::string_view outer = group == nullptr ? "configYAML" : group->go_type;
   if (group != nullptr && group->prefix == kDiscoveryFlags) {

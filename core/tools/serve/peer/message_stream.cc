@@ -29,7 +29,7 @@ bool is_sign(const raftpb::Message& message) {
          message.to == NodeId(0);
 }
 
-tl::unexpected<Error> too_long(std::uint64_t size) {
+std::unexpected<Error> too_long(std::uint64_t size) {
   return fail(Errc::Corrupt,
               text("a Raft message of {} bytes from a peer exceeds the size limit", size));
 }

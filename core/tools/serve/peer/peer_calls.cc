@@ -129,9 +129,9 @@ std::optional<Error> refusal_in(const PeerAnswer& answer) {
     const bool says_so =
         answer.body.find(wire_text(code)) != std::string::npos ||
         (code == Errc::MemberNotLearner && answer.body.find(kNoLearner) != std::string::npos);
-    if (answer.status == 412 && says_so) return fail(code).value();
+    if (answer.status == 412 && says_so) return fail(code).error();
   }
-  if (answer.status == 404) return fail(Errc::MemberNotFound).value();
+  if (answer.status == 404) return fail(Errc::MemberNotFound).error();
   return std::nullopt;
 }
 
@@ -205,7 +205,7 @@ server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answ
   const bool is_promotion = holds_alternative<rpc::ClusterRequest>(request);
   out.error = is_promotion ? refusal_in(answer) : std::nullopt;
   // The caller then looks up the current leader.
-  if (!out.error) out.error = fail(Errc::NotLeader).value();
+  if (!out.error) out.error = fail(Errc::NotLeader).error();
   return out;
 }
 

@@ -45,7 +45,7 @@ const rpc::RangeResponse& range_in(const rpc::ResponseOp& op) {
   return get<rpc::RangeResponse>(op.response);
 }
 
-tl::unexpected<Error> plain_error(std::string message) {
+std::unexpected<Error> plain_error(std::string message) {
   return fail(Errc::Unmapped, std::move(message));
 }
 

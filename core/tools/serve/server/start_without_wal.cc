@@ -34,7 +34,7 @@ datadir::StorageVersion layout_of(server::Version version) {
   return datadir::StorageVersion::V3_6;
 }
 
-tl::unexpected<Error> refused(const std::string& store, std::string_view why) {
+std::unexpected<Error> refused(const std::string& store, std::string_view why) {
   return fail(
       Errc::InvalidState,
       text("the member's WAL is missing, and the member cannot start from its database {} alone: "

@@ -43,7 +43,7 @@ std::optional<Protocol> sniff_protocol(int descriptor) {
 }
 
 // "listen tcp 127.0.0.1:2379: bind: address already in use": tests look for such words.
-tl::unexpected<Error> cannot_listen(std::string_view where, std::string reason) {
+std::unexpected<Error> cannot_listen(std::string_view where, std::string reason) {
   return fail(Errc::Unavailable, text("listen {}: {}", where, uncapitalised(std::move(reason))));
 }
 

@@ -151,7 +151,7 @@ void GrpcCall::forget_deadline() {
 
 void GrpcCall::on_deadline() {
   const bool may_write = method_ != nullptr && is(Streaming::Unary) && !is_read_method(*method_);
-  if (may_write) return finish(status_of(fail(Errc::Timeout).value()));
+  if (may_write) return finish(status_of(fail(Errc::Timeout).error()));
   finish({GrpcCode::DeadlineExceeded, "context deadline exceeded"});
 }
 
@@ -260,7 +260,7 @@ void GrpcCall::on_extra_request(BytesView bytes) {
 }
 
 void GrpcCall::refuse_at_learner() {
-  finish(status_of(fail(Errc::NotForLearner).value(), server_->options.version));
+  finish(status_of(fail(Errc::NotForLearner).error(), server_->options.version));
 }
 
 // The only health service is the unnamed one, and its status never changes for a watcher.
@@ -366,7 +366,7 @@ void GrpcCall::cancel() {
 
 void GrpcCall::end_leaderless() {
   if (extra_method_) return finish({GrpcCode::Cancelled, "context canceled"});
-  finish(status_of(fail(Errc::NoLeader).value()));
+  finish(status_of(fail(Errc::NoLeader).error()));
 }
 
 std::size_t GrpcCall::take(std::uint8_t* to, std::size_t max_bytes) {

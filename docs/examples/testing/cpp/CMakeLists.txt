@@ -1,5 +1,5 @@
 # A project that tests against Orrery. It uses the installed package, or with -DORRERY_GIT=URL builds it from source.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(registry LANGUAGES CXX)
 
 if(ORRERY_GIT)

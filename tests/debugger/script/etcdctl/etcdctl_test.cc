@@ -281,7 +281,7 @@ TEST(Etcdctl, PrintsCompactionTheSameInTheSimpleJsonAndFieldsFormats) {
 
 TEST(Etcdctl, PrintsErrorsOnStandardError) {
   server::CallAnswer answer;
-  answer.error = fail(Errc::Compacted).value();
+  answer.error = fail(Errc::Compacted).error();
 
   const Printed out = answered("get k --rev 2 -w json", answer);
 

@@ -91,7 +91,7 @@ TEST_F(OwnToolchain, TheBundlesLibrariesAreLinkedByTheirVersionedNames) {
 
 TEST_F(OwnToolchain, ABrokenToolchainIsNotTheStudentsMistake) {
   for (const char* report :
-       {"c++: error: unrecognized command-line option '-std=c++20'",
+       {"c++: error: unrecognized command-line option '-std=c++23'",
         "ld: cannot find -lfmt: No such file\ncollect2: error: ld returned 1 exit status",
         "liborrery_base.a(text.o): undefined reference to 'fmt'\ncollect2: error: ld returned 1",
         "In file included from vote.cc:1:\ntext.h:3:1: fatal error: fmt/core.h: No such file"}) {

@@ -60,7 +60,7 @@ TEST(GrpcConnection, OnlyAnErrorHasAGrpcMessageTrailer) {
   fixture.answer(requests[0].call_id, "all");
   fixture.server().deliver({.call_id = requests[1].call_id,
                             .message = Bytes("a part"),
-                            .error = fail(Errc::NoLeader).value()});
+                            .error = fail(Errc::NoLeader).error()});
   fixture.server().flush();
   fixture.exchange(client);
 

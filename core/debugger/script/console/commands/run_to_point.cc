@@ -28,7 +28,7 @@ Result<bool> run_to_point(Interpreter& on, const Arguments& arguments) {
   if (*stop == RunStop::Break) return false;
   if (*stop == RunStop::Reached) {
     const auto phase = point->is_after_phase ? on.world().next() : std::nullopt;
-    return phase ? on.perform(*phase).map([] { return true; }) : Result<bool>(true);
+    return phase ? on.perform(*phase).transform([] { return true; }) : Result<bool>(true);
   }
   trace::Obstacle obstacle = trace::process_obstacle(on.world(), *member);
   if (obstacle.empty()) obstacle = trace::leader_obstacle(on.world(), *member);

@@ -177,7 +177,7 @@ class SetupParser {
     return {.file = file_, .line = probe.line, .column = 1};
   }
 
-  tl::unexpected<Error> damaged(const RecordedProbe& probe, std::string_view why) const {
+  std::unexpected<Error> damaged(const RecordedProbe& probe, std::string_view why) const {
     return fail_at(place_of_probe(probe), why, Errc::Corrupt);
   }
 

@@ -18,8 +18,8 @@ namespace orrery::script {
 
 namespace {
 
-tl::unexpected<Error> departs(std::string_view file, const RecordedAction& line,
-                              const std::string& why, Errc code) {
+std::unexpected<Error> departs(std::string_view file, const RecordedAction& line,
+                               const std::string& why, Errc code) {
   return fail_at(
       {.file = std::string(file), .line = line.line, .column = 3},
       text("the replay diverges from the saved run at the line {}: {}",

@@ -67,7 +67,7 @@ class RunReader {
     return number_ > 1 && !has_end_ && (at_end() || (rest_.empty() && !is_whole_));
   }
 
-  tl::unexpected<Error> expected(std::string_view what, std::size_t offset = 0) const {
+  std::unexpected<Error> expected(std::string_view what, std::size_t offset = 0) const {
     const TextPlace place{.file = file_,
                           .line = number_,
                           .column = static_cast<std::uint32_t>(at_end() ? 1 : offset + 1)};

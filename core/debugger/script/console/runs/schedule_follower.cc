@@ -138,7 +138,7 @@ Result<bool> ScheduleFollower::perform(const sim::Action& action) {
   if (!is_default) timeline_.mark_last("perform " + sim::to_text(action));
   if (is_default && !is_stepping_) timeline_.mark_last("step phase");
   is_stepping_ = is_default;
-  return process_program_replies().map([] { return true; });
+  return process_program_replies().transform([] { return true; });
 }
 
 std::optional<sim::Action> ScheduleFollower::next_new_action(const sim::World& recorded,

@@ -40,7 +40,7 @@ struct FilterRow {
   Result<FilterOutput> (*apply)(std::string_view input, const FilterCall& call);
 };
 
-tl::unexpected<Error> unsupported(std::string_view part) {
+std::unexpected<Error> unsupported(std::string_view part) {
   return fail(Errc::Syntax, excerpt(part));
 }
 

@@ -170,7 +170,7 @@ bool Shell::is_for_shell(const SourceLine& line) {
 
 Result<std::vector<ListItem>> Shell::items_of(const SourceLine& line) {
   if (!is_for_shell(line)) return std::vector<ListItem>{{RunsIf::Always, line}};
-  return with_here_document_inlined(line).map(list_items);
+  return with_here_document_inlined(line).transform(list_items);
 }
 
 bool Shell::is_whole(const SourceLine& line) {

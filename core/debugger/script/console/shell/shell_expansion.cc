@@ -157,7 +157,7 @@ class Expander {
     return {};
   }
 
-  tl::unexpected<Error> no_zero_byte() const {
+  std::unexpected<Error> no_zero_byte() const {
     return fail_at(line_.place(at_), "a shell's argument or variable cannot hold a zero byte");
   }
 

@@ -75,11 +75,12 @@ std::span<const std::string_view> assertion_formats() {
 }
 
 Result<Index> stored_consistent_index(const disk::Disk& disk) {
-  return stored_position(disk).map([](const StoredPosition& stored) { return stored.index; });
+  return stored_position(disk).transform([](const StoredPosition& stored) { return stored.index; });
 }
 
 Result<Index> stored_commit_index(const disk::Disk& disk) {
-  return stored_hard_state(disk).map([](const raftpb::HardState& state) { return state.commit; });
+  return stored_hard_state(disk).transform(
+      [](const raftpb::HardState& state) { return state.commit; });
 }
 
 std::string verify_data_directory(const disk::Disk& disk) {

@@ -57,7 +57,7 @@ Result<Value> history_term(const sim::World& world, const RunSoFar& run, std::ui
                                                   static_cast<std::size_t>(world.steps()), pattern)
                             : std::ranges::any_of(assertions_of(world, run, member), matches);
   if (is_found && message_words(wanted).size() > 1) return Value(true);
-  return check_message(name, wanted, world).map([] { return Value(false); });
+  return check_message(name, wanted, world).transform([] { return Value(false); });
 }
 
 Result<void> check_messages_in(const Expression& expression, const sim::World& world) {

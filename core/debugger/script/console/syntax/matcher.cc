@@ -374,7 +374,7 @@ void Matcher::note(const UsageElement& element) {
   for (const Pattern& one : element.branches) note(one.front());
 }
 
-tl::unexpected<Error> Matcher::unexpected_here() const {
+std::unexpected<Error> Matcher::unexpected_here() const {
   const bool stale = scanner_.offset() != expected_at_;
   return fail_at(scanner_.place(), text("expected {}, found {}",
                                         to_text(stale ? Expected{} : expected_), scanner_.found()));

@@ -53,7 +53,7 @@ class Matcher {
   bool starts(const UsageElement& element) const;
   void note(const UsageElement& element);
   void capture(std::string name, std::string text, TextPlace place, Expression expression = {});
-  tl::unexpected<Error> unexpected_here() const;
+  std::unexpected<Error> unexpected_here() const;
 
   Scanner& scanner_;
   const CommandRow& row_;

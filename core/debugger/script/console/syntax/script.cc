@@ -142,7 +142,7 @@ void add_line(std::string& out, std::string_view line) {
 }
 
 // A byte in a legacy code page cannot be decoded reliably, so it is an error.
-tl::unexpected<Error> no_text(std::string_view file, std::string_view text, std::size_t at) {
+std::unexpected<Error> no_text(std::string_view file, std::string_view text, std::size_t at) {
   const std::string_view before = text.substr(0, at);
   const std::size_t line_begin = before.rfind('\n') + 1;
   const TextPlace place{.file = std::string(file),
@@ -213,8 +213,8 @@ Result<void> compare_output(std::string_view file, const ScriptBlock& block,
   return output_mismatch(file, block, i, i < lines.size() ? &lines[i] : nullptr);
 }
 
-tl::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& block,
-                                      std::size_t index, const std::string* found) {
+std::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& block,
+                                       std::size_t index, const std::string* found) {
   const TextPlace place{.file = std::string(file),
                         .line = block.expected_line + static_cast<std::uint32_t>(index),
                         .column = 1};

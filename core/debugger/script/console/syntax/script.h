@@ -56,7 +56,7 @@ Result<void> compare_output(std::string_view file, const ScriptBlock& block,
                             std::string_view output);
 
 // The error for a block whose expected line `index` does not match `found`. A null `found` is the end of the output.
-tl::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& block,
-                                      std::size_t index, const std::string* found);
+std::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& block,
+                                       std::size_t index, const std::string* found);
 
 }  // namespace orrery::script

@@ -42,7 +42,7 @@ std::string_view name_of(const Table& table, Value value) {
   return {};
 }
 
-tl::unexpected<Error> no_comparison(const TextPlace& place, const std::string& found) {
+std::unexpected<Error> no_comparison(const TextPlace& place, const std::string& found) {
   return fail_at(place, R"(expected a comparison like value("key") = "text", found )" + found);
 }
 

@@ -65,7 +65,7 @@ class Checker {
  private:
   ExpressionNode& node(NodeIndex index) { return expression_.nodes[index]; }
 
-  tl::unexpected<Error> error_at(NodeIndex index, std::string_view message) {
+  std::unexpected<Error> error_at(NodeIndex index, std::string_view message) {
     return fail_at(line_.place(node(index).column - 1), message);
   }
 

@@ -65,7 +65,7 @@ class ExpressionParser {
     return out_.root();
   }
 
-  tl::unexpected<Error> expected(std::string_view what) const {
+  std::unexpected<Error> expected(std::string_view what) const {
     if (token_.kind == TokenKind::Bad && !token_.text.empty()) {
       return fail(Errc::Syntax, token_.text);
     }

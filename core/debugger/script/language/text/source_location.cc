@@ -53,7 +53,7 @@ std::vector<SourceLine> lines_of(std::string_view file, std::string_view text) {
   return lines;
 }
 
-tl::unexpected<Error> fail_at(const TextPlace& place, std::string_view message, Errc code) {
+std::unexpected<Error> fail_at(const TextPlace& place, std::string_view message, Errc code) {
   return fail(code, text("{}: {}", to_text(place), message));
 }
 

@@ -44,8 +44,8 @@ SourceLine line_at(const TextPlace& place, std::string_view text);
 std::vector<SourceLine> lines_of(std::string_view file, std::string_view text);
 std::vector<std::string> line_texts(std::string_view text);
 
-tl::unexpected<Error> fail_at(const TextPlace& place, std::string_view message,
-                              Errc code = Errc::Syntax);
+std::unexpected<Error> fail_at(const TextPlace& place, std::string_view message,
+                               Errc code = Errc::Syntax);
 
 // The location at the start of the error's text, if there is one.
 std::optional<TextPlace> place_of(const Error& error);

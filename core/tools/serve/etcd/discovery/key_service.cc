@@ -66,7 +66,7 @@ KeyService::Key key_in(const Json& node) {
           .modified = json_count(node, "modifiedIndex")};
 }
 
-tl::unexpected<Error> out_of_reach(const std::string& why) {
+std::unexpected<Error> out_of_reach(const std::string& why) {
   return fail(
       Errc::Unavailable,
       text("client: etcd cluster is unavailable or misconfigured; error #0: {}",

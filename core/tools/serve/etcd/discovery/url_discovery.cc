@@ -145,7 +145,7 @@ class UrlDiscovery {
 
 }  // namespace
 
-tl::unexpected<Error> no_place(std::string_view why) {
+std::unexpected<Error> no_place(std::string_view why) {
   return fail(Errc::Unmapped, text("failed to join discovery cluster ({})", why));
 }
 

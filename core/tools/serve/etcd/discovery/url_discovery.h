@@ -32,6 +32,6 @@ Result<std::vector<std::string>> meet_others(
     const JoiningMember& self, const std::function<void(const DiscoveryLogLine& line)>& on_log);
 
 // Returns etcd's error for a member that cannot join the discovery cluster.
-tl::unexpected<Error> no_place(std::string_view why);
+std::unexpected<Error> no_place(std::string_view why);
 
 }  // namespace orrery::etcd

@@ -87,7 +87,7 @@ struct EtcdOptions : server::ServerOptions {
 };
 
 // Returns an error that etcd also gives, with etcd's message.
-inline tl::unexpected<Error> etcd_says(std::string message) {
+inline std::unexpected<Error> etcd_says(std::string message) {
   return fail(Errc::Unmapped, std::move(message));
 }
 

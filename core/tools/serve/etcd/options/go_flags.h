@@ -73,7 +73,7 @@ class GoFlags {
 
 // -- readers
 
-inline tl::unexpected<Error> parse_error() {
+inline std::unexpected<Error> parse_error() {
   return fail(Errc::InvalidArgument, "parse error");
 }
 

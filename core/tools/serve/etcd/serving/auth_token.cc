@@ -32,7 +32,7 @@ std::vector<std::string> split(const std::string& text, char by) {
   return out;
 }
 
-tl::unexpected<Error> invalid_flag(const std::string& flag, std::string_view why) {
+std::unexpected<Error> invalid_flag(const std::string& flag, std::string_view why) {
   return fail(Errc::InvalidArgument, text("--auth-token {}: {}", flag, why));
 }
 

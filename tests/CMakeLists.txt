@@ -21,14 +21,14 @@ if(ORRERY_CORE_ONLY)
   return()
 endif()
 
-# The first Python that has the tests' packages: Debian's has those of apt, and a conda environment's has its own.
+# The first Python that has the tests' packages: tests/run installs them into build/venv, and a conda environment has its own.
 function(orrery_has_pytest result python)
   execute_process(COMMAND ${python} -B -c "import pytest" RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
   if(NOT status EQUAL 0)
     set(${result} FALSE PARENT_SCOPE)
   endif()
 endfunction()
-find_program(ORRERY_TEST_PYTHON python3 HINTS /usr/bin VALIDATOR orrery_has_pytest)
+find_program(ORRERY_TEST_PYTHON python3 HINTS ${PROJECT_SOURCE_DIR}/build/venv/bin VALIDATOR orrery_has_pytest)
 if(NOT ORRERY_TEST_PYTHON)
   set(ORRERY_TEST_PYTHON python3)
 endif()

@@ -92,7 +92,7 @@ choose_dependencies() {
 use_dependencies() {
   case $1 in
     conda) ensure_environment && activate_environment ;;
-    system) ;;
+    system) provide_tools ;;
     *) die "ORRERY_DEPENDENCIES=$1: expected conda or system" ;;
   esac
 }

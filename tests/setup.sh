@@ -14,8 +14,7 @@ build_packages=(
 # For `tests/run --core` alone.
 core_packages=(g++ cmake ninja-build python3 libfmt-dev nlohmann-json3-dev libgtest-dev libgmock-dev)
 gui_packages=(qt6-base-dev libqt6svg6 fonts-dejavu-core fonts-inter ${WAYLAND_DISPLAY:+qt6-wayland})
-# For `orrery classroom` alone, and for windows in it.
-class_packages=(python3-aiohttp)
+# For windows in `orrery classroom`.
 window_packages=(tigervnc-standalone-server novnc)
 # For `labs/page`: the core in a browser.
 page_packages=(
@@ -32,7 +31,7 @@ test_packages=(
 slurm_packages=(munge slurmctld slurmd slurm-client)
 # For the replay under Wine.
 windows_packages=(g++-mingw-w64-x86-64-posix wine wine64)
-lint_packages=(clang-19 clang-tidy-22 shellcheck python3-venv)
+lint_packages=(clang-22 clang-tidy-22 shellcheck)
 command -v npm >/dev/null || lint_packages+=(npm) page_packages+=(npm)
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
@@ -51,6 +50,7 @@ die() {
 }
 
 source "$root/tests/dependencies.sh"
+source "$root/tests/toolchain.sh"
 source "$root/tests/build_progress.sh"
 source "$root/tests/stale_programs.sh"
 
@@ -101,7 +101,7 @@ has_apt() { command -v dpkg-query >/dev/null && command -v apt-get >/dev/null; }
 
 has_packages() { has_apt && [ -z "$(missing_packages "$@")" ]; }
 
-# Ubuntu 22.04 and Debian 11 have apt, but their packages are too old. The installed version is the quickest to ask.
+# Ubuntu 22.04 and Debian 11 have apt, but their libraries are too old. The version of their CMake tells that most quickly.
 apt_is_new_enough() {
   local version
   version=$(dpkg-query -W -f='${Version}' cmake 2>/dev/null) || true
@@ -135,7 +135,7 @@ install_packages() {
   say "installing ${#missing[@]} packages and what they need: ${missing[*]}"
   apt_get update 2>&1 | show_progress "$log" || say "apt-get update complained; trying all the same"
   if ! apt_is_new_enough; then
-    say "this system's packages are too old: Orrery needs CMake 3.25"
+    say "this system's packages are too old: Orrery needs libraries as new as those of Debian 12"
     return 1
   fi
   if ! apt_get install --no-install-recommends "${missing[@]}" 2>&1 | show_progress "$log"; then
@@ -185,6 +185,7 @@ has_settings() {
 configure() {
   local preset=$1 dir=$2 cache=$2/CMakeCache.txt kept=("${first_settings[@]}")
   shift 2
+  provide_tools
   if [ -f "$cache" ]; then
     # The preset would reset them.
     mapfile -t kept < <(sed -nE 's/^ORRERY_[A-Z_]+:(BOOL|STRING)=/-D&/p' "$cache")
@@ -262,7 +263,7 @@ fetch_npm_package() {
 
 # markdown-it-py renders the site's pages. Its version is pinned, so that they are the same on every system.
 fetch_markdown_library() {
-  local to=$root/build/markdown-it version=3.0.0
+  local to=$root/build/markdown-it version=4.4.0
   if [ -d "$to/markdown_it_py-$version.dist-info" ]; then return; fi
   rm -rf "$to"
   python3 -m pip install --quiet --target "$to" "markdown-it-py==$version" >&2 ||
@@ -271,9 +272,10 @@ fetch_markdown_library() {
 
 # The module for browsers, and build/site with it.
 build_page() {
+  provide_tools
   fetch_llvm_sources
   fetch_npm_package pyodide 314.0.8 # runs students' Python programs
-  fetch_npm_package fflate 0.8.2    # reads and writes zip archives
+  fetch_npm_package fflate 0.8.4    # reads and writes zip archives
   fetch_markdown_library
   configure page "$root/build/page" -DORRERY_LLVM="$root/build/llvm" -DORRERY_STRICT=OFF >&2
   build "$root/build/page" orrery-page >&2

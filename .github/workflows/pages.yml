@@ -20,7 +20,10 @@ jobs:
     runs-on: ubuntu-24.04
     container: debian:13
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git tar
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git tar
+      - uses: mamba-org/setup-micromamba@v3 # for g++, CMake and Python, which are newer than Debian's
+        with:
+          init-shell: none
       - uses: actions/checkout@v7
       - uses: actions/cache@v6
         with:

@@ -25,7 +25,10 @@ jobs:
     steps:
       - run: >-
           apt-get update && apt-get install -y --no-install-recommends
-          ca-certificates git debootstrap xvfb xdotool netpbm nodejs chromium
+          bzip2 ca-certificates git debootstrap xvfb xdotool netpbm nodejs chromium
+      - uses: mamba-org/setup-micromamba@v3 # for g++, CMake and Python, which are newer than Debian's
+        with:
+          init-shell: none
       - uses: actions/checkout@v7
         with:
           persist-credentials: false

@@ -22,7 +22,10 @@ jobs:
       # Tests end process trees, and only an init process reaps the orphans.
       options: --init
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git tar
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git tar
+      - uses: mamba-org/setup-micromamba@v3 # for g++, CMake and Python, which are newer than Debian's
+        with:
+          init-shell: none
       - uses: actions/checkout@v7
         with:
           # The linter checks the files that changed since ORRERY_LINT_BASE.
@@ -51,7 +54,10 @@ jobs:
     timeout-minutes: 60
     container: debian:13
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git tar
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git tar
+      - uses: mamba-org/setup-micromamba@v3 # for g++, CMake and Python, which are newer than Debian's
+        with:
+          init-shell: none
       - uses: actions/checkout@v7
         with:
           persist-credentials: false

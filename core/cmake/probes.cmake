@@ -48,7 +48,7 @@ if(stale)
 endif()
 
 if(CMAKE_CROSSCOMPILING)
-  find_program(ORRERY_HOST_COMPILER NAMES g++ clang++-19 clang++ c++ REQUIRED NO_CMAKE_FIND_ROOT_PATH)
+  find_program(ORRERY_HOST_COMPILER NAMES g++ clang++-22 clang++ c++ REQUIRED NO_CMAKE_FIND_ROOT_PATH)
 else()
   set(ORRERY_HOST_COMPILER ${CMAKE_CXX_COMPILER})
 endif()

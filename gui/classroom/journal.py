@@ -104,7 +104,7 @@ class Journal:
     def as_record(self, latest: dict[str, Any]) -> dict[str, Any]:
         """Returns a lab record with every attempt of the journal and of `latest`, the page's own record."""
         self._absorb(latest)
-        out = {name: latest[name] for name in ("format", "student") if name in latest}
+        out: dict[str, Any] = {name: latest[name] for name in ("format", "student") if name in latest}
         for part, attempts in self._parts.items():
             out[f"{part} tried"] = len(attempts)
             out[f"{part} hints"] = sum(

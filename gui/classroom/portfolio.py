@@ -35,7 +35,7 @@ def record_in(version: Version) -> dict[str, Any]:
 
 
 def by_lab(record: dict[str, Any]) -> list[Version]:
-    common = {name: record[name] for name in ("format", "student") if name in record}
+    common: dict[str, Any] = {name: record[name] for name in ("format", "student") if name in record}
     labs: dict[str, dict[str, Any]] = {}
     for key, value in record.items():
         if match := LAB_OF_KEY.fullmatch(key):

@@ -17,7 +17,7 @@ class Line:
     number: int
     is_taken: bool | None = None  # of an `if`
     values: list[tuple[str, str]] = field(default_factory=list)
-    calls: list["Call"] = field(default_factory=list)
+    calls: list[Call] = field(default_factory=list)
 
 
 @dataclass

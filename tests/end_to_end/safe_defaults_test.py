@@ -87,7 +87,9 @@ def submit(folder, start, node=""):
 def test_submitted_code_and_its_build_do_not_see_the_teachers_variables(tmp_path, start):
     submit(tmp_path, start, 'while read -r _; do echo "[{\\"fail\\": \\"got ${COURSE_TOKEN:-nothing}\\"}]"; done\n')
     environment = os.environ | {"COURSE_TOKEN": "canary", "HOME": str(tmp_path), "XDG_DATA_HOME": str(tmp_path)}
-    done = subprocess.run([os.environ["ORRERY"], "grade", "21", "mine"], cwd=tmp_path, env=environment, capture_output=True, text=True)
+    done = subprocess.run(
+        [os.environ["ORRERY"], "grade", "21", "mine"], cwd=tmp_path, env=environment, capture_output=True, text=True
+    )
     assert "got nothing" in done.stdout + done.stderr
     assert "canary" not in done.stdout + done.stderr
 
@@ -97,15 +99,28 @@ def test_a_build_with_too_many_processes_is_stopped(orrery, tmp_path):
     assert "more than 256 processes" in orrery("grade", 21, "mine", status=2, with_errors=True)
 
 
-@pytest.mark.parametrize("line", ["snapshot save ../a.db", "save ../a.orrery", "eject n1 ../d", "save link/a.orrery", "save .profile",
-                                  "include ../other.crank", "load ../other.crank", "snapshot status ../other.crank"])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "snapshot save ../a.db",
+        "save ../a.orrery",
+        "eject n1 ../d",
+        "save link/a.orrery",
+        "save .profile",
+        "include ../other.crank",
+        "load ../other.crank",
+        "snapshot status ../other.crank",
+    ],
+)
 def test_a_played_script_stays_in_its_folders(tmp_path, script, line):
     (tmp_path / "sent").mkdir()
     (tmp_path / "sent/link").symlink_to(tmp_path)
     script("say canary", name="other.crank")
     script("cluster 1", "settle", line, name="sent/s.crank")
     before = sorted(os.listdir(tmp_path)), sorted(os.listdir(tmp_path / "sent"))
-    done = subprocess.run([os.environ["ORRERY"], "play", "s.crank"], cwd=tmp_path / "sent", input="", capture_output=True, text=True)
+    done = subprocess.run(
+        [os.environ["ORRERY"], "play", "s.crank"], cwd=tmp_path / "sent", input="", capture_output=True, text=True
+    )
     assert (done.returncode, "--trust" in done.stderr, "canary" in done.stdout) == (2, True, False)
     assert (sorted(os.listdir(tmp_path)), sorted(os.listdir(tmp_path / "sent"))) == before
 
@@ -122,7 +137,9 @@ def test_a_script_can_be_played_twice_but_replaces_no_other_file(orrery, script,
     assert (tmp_path / "a.orrery").read_text().startswith("orrery ")
 
 
-@pytest.mark.parametrize("command", ["play s.crank --save thesis.txt", "export s.crank keys --to thesis.txt", "share s.crank --text --page thesis.txt"])
+@pytest.mark.parametrize(
+    "command", ["play s.crank --save thesis.txt", "export s.crank keys --to thesis.txt", "share s.crank --text --page thesis.txt"]
+)
 def test_an_output_whose_ending_does_not_fit_needs_force(orrery, script, tmp_path, command):
     script("cluster 1", "settle")
     (tmp_path / "thesis.txt").write_text("mine")
@@ -180,7 +197,9 @@ def test_the_next_save_removes_what_a_killed_one_has_left(orrery, script, tmp_pa
         resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100))
         resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
 
-    killed = subprocess.run([os.environ["ORRERY"], "play", "s.crank", "--save", "a.orrery"], cwd=tmp_path, preexec_fn=limit, capture_output=True)
+    killed = subprocess.run(
+        [os.environ["ORRERY"], "play", "s.crank", "--save", "a.orrery"], cwd=tmp_path, preexec_fn=limit, capture_output=True
+    )
     assert killed.returncode != 0
     orrery("play", "s.crank", "--save", "b.orrery")
     assert sorted(os.listdir(tmp_path)) == ["b.orrery", "s.crank"]
@@ -236,8 +255,17 @@ def test_a_disk_is_real_data_unless_the_run_has_made_it(orrery, console, script)
 @pytest.mark.parametrize("release", ["v3.4.23", "v3.6.0"])
 def test_no_page_or_export_has_a_typed_password(orrery, script, tmp_path, release):
     login = f"--user=root:{PASSWORD}"
-    script(f"cluster 1 --as {release}", "settle", *USERS, f"put a 1 {login}", f"repeat 2 put b% 1 {login}", f"quietly get a {login}",
-           f"put wrong 1 {login}2", f"user passwd root {PASSWORD}3 {login}", f"put c 1 {login}3")
+    script(
+        f"cluster 1 --as {release}",
+        "settle",
+        *USERS,
+        f"put a 1 {login}",
+        f"repeat 2 put b% 1 {login}",
+        f"quietly get a {login}",
+        f"put wrong 1 {login}2",
+        f"user passwd root {PASSWORD}3 {login}",
+        f"put c 1 {login}3",
+    )
     orrery("share", "s.crank", "--text")
     assert PASSWORD not in (tmp_path / "s.html").read_text() + orrery("export", "s.crank", "jsonl")
     assert [row[0] for row in table(orrery("export", "s.html", "keys"))] == ["a", "b1", "b2", "c"]
@@ -245,7 +273,9 @@ def test_no_page_or_export_has_a_typed_password(orrery, script, tmp_path, releas
 
 @pytest.mark.parametrize("last", [f"put b 1 --user=root:{PASSWORD}", f"user add bob:{PASSWORD}2 --user=root:{PASSWORD}"])
 def test_a_why_report_has_no_typed_password_and_still_reproduces(orrery, console, script, last):
-    report = console("cluster 1 --as v3.4.23", "settle", *USERS, f"put a 1 --user=root:{PASSWORD}", "crash n1", last, "why request --report")
+    report = console(
+        "cluster 1 --as v3.4.23", "settle", *USERS, f"put a 1 --user=root:{PASSWORD}", "crash n1", last, "why request --report"
+    )
     assert PASSWORD not in report
     played = orrery("play", script(report.split("```")[-2]), "--quiet", with_errors=True)
     assert "OK" in played and "deadline exceeded" in played
@@ -269,10 +299,20 @@ def test_a_stored_hash_is_not_a_password(orrery, console, tmp_path, release):
 
 @pytest.mark.parametrize(
     "more, status",
-    [([], 1), (["cluster 1", "settle"], 1), (["quietly cluster 1"], 1), (['expect violations("StateEq") == 0'], 1),
-     (["expect violations > 0"], 0), (["expect violations > 0", "cluster 1"], 0), (["expect violations > 0", *BUGGY], 1),
-     (["jump 5"], 1), (["jump 5", "put x 1"], 1), (["expect violations > 0", "jump 5", "put x 1"], 0), (["repeat 1 cluster 1"], 1),
-     (["counterexample one_vote_per_term on"], 1)],
+    [
+        ([], 1),
+        (["cluster 1", "settle"], 1),
+        (["quietly cluster 1"], 1),
+        (['expect violations("StateEq") == 0'], 1),
+        (["expect violations > 0"], 0),
+        (["expect violations > 0", "cluster 1"], 0),
+        (["expect violations > 0", *BUGGY], 1),
+        (["jump 5"], 1),
+        (["jump 5", "put x 1"], 1),
+        (["expect violations > 0", "jump 5", "put x 1"], 0),
+        (["repeat 1 cluster 1"], 1),
+        (["counterexample one_vote_per_term on"], 1),
+    ],
 )
 def test_play_fails_on_a_violation_that_the_script_does_not_expect(orrery, script, more, status):
     script(*BUGGY, *more)
@@ -303,8 +343,14 @@ def test_play_accepts_checks_that_have_no_condition(orrery, script):
     orrery("play", script("cluster 1", "settle", "put k v &", "until committed", "get k", "expect output", "k", "v"))
 
 
-@pytest.mark.parametrize("lines", [["put k v", 'expect exists("k")'], ["put k v", 'expect eventually within 1s: exists("k")'],
-                                   ["always up: count(m.status == up) == 3", "put k v"]])
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["put k v", 'expect exists("k")'],
+        ["put k v", 'expect eventually within 1s: exists("k")'],
+        ["always up: count(m.status == up) == 3", "put k v"],
+    ],
+)
 def test_the_search_finds_a_fault_that_breaks_a_check(orrery, script, lines):
     orrery("play", script("cluster 3", "settle", *lines))
     found = orrery("fuzz", "s.crank", "--faults", 1, "--finds", 1, "--only", "crashes", status=1)
@@ -318,8 +364,13 @@ def test_a_history_has_an_initial_value_only_if_the_user_gives_it(orrery, script
     orrery("check-history", "h.txt", "--initial", 0)
 
 
-@pytest.mark.parametrize("line, error", [('{"Input":{"Op":0,"Key":"a"},"Call":3,"Output":{"Value":"stale"}}', "no Return field"),
-                                         ('{"process":0,"type":"invoke","f":"cas","value":[1]}', "[OLD NEW]")])
+@pytest.mark.parametrize(
+    "line, error",
+    [
+        ('{"Input":{"Op":0,"Key":"a"},"Call":3,"Output":{"Value":"stale"}}', "no Return field"),
+        ('{"process":0,"type":"invoke","f":"cas","value":[1]}', "[OLD NEW]"),
+    ],
+)
 def test_an_incomplete_operation_is_an_input_error(orrery, script, line, error):
     assert error in orrery("check-history", script(line, name="h.json"), status=2, with_errors=True)
 

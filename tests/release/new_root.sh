@@ -35,6 +35,8 @@ make_root() {
   tar -C "$new_root" -xf "$caches/$release.tar"
   cp /etc/resolv.conf "$new_root/etc/resolv.conf"
   if [ -d /usr/local/share/ca-certificates ]; then cp -rL /usr/local/share/ca-certificates "$new_root/usr/local/share"; fi
+  # It fetches g++, CMake and Python, which are newer than these systems'.
+  if command -v micromamba >/dev/null; then cp "$(command -v micromamba)" "$new_root/usr/local/bin"; fi
   # Ubuntu 24.04 got clang 19 with its updates.
   if [ "$release" = noble ]; then echo "deb $mirror noble-updates main universe" >>"$new_root/etc/apt/sources.list"; fi
   # The root is disposable, so dpkg need not wait for the disk, and packages must not start services.

@@ -31,10 +31,15 @@ const LabText = {
     return [here.filter(Boolean), inShell.filter(Boolean)];
   },
 
-  /** @type {(markdown: string) => HTMLElement[]} */
-  page: (markdown) => markdown.split(/^(?=## )/m).flatMap((section) => {
-    const [here, inShell] = LabText.divide(section);
-    const folded = inShell.length ? [make('details', {}, make('summary', {}, 'If you have Orrery installed'), ...Words.page(inShell.join('\n\n')))] : [];
-    return [...Words.page(here.join('\n\n')), ...folded];
-  }),
+  /**
+   * @param {string} markdown
+   * @returns {HTMLElement[]}
+   */
+  page(markdown) {
+    return markdown.split(/^(?=## )/m).flatMap((section) => {
+      const [here, inShell] = LabText.divide(section);
+      const folded = inShell.length ? [make('details', {}, make('summary', {}, 'If you have Orrery installed'), ...Words.page(inShell.join('\n\n')))] : [];
+      return [...Words.page(here.join('\n\n')), ...folded];
+    });
+  },
 };

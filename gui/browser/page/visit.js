@@ -28,7 +28,7 @@ class Visit {
    */
   async begin(host, play, begin) {
     const { page, page: { run, run: { core }, documents } } = this;
-    const [wasAtStart, layout] = [at('run').hidden, page.host.layout?.name ?? 'overview'];
+    const [wasAtStart, layout] = [Boolean(at('run').hidden), page.host.layout?.name ?? 'overview'];
     page.showRun(true);
     await page.host.showLayout(layout, '');
     // The start page's figure would wait forever for an answer from the other simulator.

@@ -22,7 +22,6 @@ from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor, as_completed
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TypeVar
 
 from band_players import Client, Ending, FailedSetup, play_real, play_simulated, script_of
 from band_runs import Run, Scenario, runs_of
@@ -33,7 +32,6 @@ RECORDING = Path(__file__).resolve().parent / "bands.jsonl"
 RELEASE = "3.6.4"
 MAX_REAL_RUNS, MAX_SETUPS = 4, 3
 TARGET = 0.95
-T = TypeVar("T")
 
 
 @dataclass
@@ -72,7 +70,7 @@ def choose(orrery: str, first_seed: int, count: int) -> list[Record]:
     return [Record(run, []) for run in runs[:count]]
 
 
-def in_new_process(function: Callable[..., T], *arguments: object) -> T:
+def in_new_process[T](function: Callable[..., T], *arguments: object) -> T:
     with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as pool:
         return pool.submit(function, *arguments).result()
 

@@ -65,7 +65,7 @@ class RealCluster:
         ids = [self.id_of(member, token) for member in self.members]
         return ids == sorted(ids, reverse=True)
 
-    def __enter__(self) -> "RealCluster":
+    def __enter__(self) -> RealCluster:
         try:
             for member in self.members:
                 self.start(member)

@@ -9,8 +9,9 @@ gtest_discover_tests(api_test DISCOVERY_TIMEOUT 60 PROPERTIES LABELS api)
 
 set(pytest ${ORRERY_TEST_PYTHON} -B -m pytest -q -p no:cacheprovider)
 orrery_check(Control.Protocol ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/control_test.py)
+# The example uses the client etcd3, whose release on PyPI doesn't work with today's protobuf. Debian's package does.
 orrery_check(Control.PytestExample sh -c [["$0" -c 'import etcd3' || exit 77; exec "$0" "$@"]]
-  ${pytest} ${PROJECT_SOURCE_DIR}/docs/examples/testing/python)
+  /usr/bin/python3 -B -m pytest -q -p no:cacheprovider ${PROJECT_SOURCE_DIR}/docs/examples/testing/python)
 set_tests_properties(Control.Protocol Control.PytestExample PROPERTIES
   LABELS "api;short" ENVIRONMENT ORRERY=$<TARGET_FILE:orrery>)
 

@@ -38,6 +38,20 @@ RenewPhase answer_ttl(HandlerLane& handler, std::int64_t ttl) {
   return RenewPhase::Answer;
 }
 
+RenewPhase catch_up_or_renew(Context& context, std::uint64_t no, HandlerLane& handler,
+                             RenewCall& call) {
+  if (must_apply_first(context, handler)) {
+    begin_catch_up(context, no, call.wait, last_handed_over(context.memory));
+    return RenewPhase::CatchUp;
+  }
+  begin_renewal(context, no, handler);
+  return RenewPhase::Renew;
+}
+
+RenewPhase after_leadership_check(HandlerLane& handler) {
+  return handler.error ? refuse(handler, not_primary()) : RenewPhase::Admit;
+}
+
 RenewPhase prepare_refresh(const Context& context, HandlerLane& handler, RenewCall& call);
 RenewPhase forward_renewal(Context& context, std::uint64_t no, HandlerLane& handler,
                            RenewCall& call);
@@ -56,12 +70,7 @@ std::optional<RenewPhase> renew_call(Context& context, std::uint64_t no, Handler
         join_next_read_round(context, no);
         return RenewPhase::WaitRead;
       }
-      if (must_apply_first(context, handler)) {
-        begin_catch_up(context, no, call.wait, last_handed_over(context.memory));
-        return RenewPhase::CatchUp;
-      }
-      begin_renewal(context, no, handler);
-      return RenewPhase::Renew;
+      return catch_up_or_renew(context, no, handler, call);
 
     case RenewPhase::Renew: {  // waits while the lease's grant is committed but not applied
       std::erase(context.memory.waiting_for_apply, no);
@@ -72,9 +81,8 @@ std::optional<RenewPhase> renew_call(Context& context, std::uint64_t no, Handler
       // An expired lease's revocation may be in the log already, so we cannot promise a TTL. Nor can we answer 0 yet:
       // that proposal may be lost, and the next leader would then restart the countdown.
       /// Go on only if the lease has not expired.
-      if (!by_rule(SafetyRule::NoRenewalAfterExpiry, !lessor.is_expired(id, context.now()))) {
+      if (!by_rule(SafetyRule::NoRenewalAfterExpiry, !lessor.is_expired(id, context.now())))
         return RenewPhase::WaitRevoked;
-      }
       return prepare_refresh(context, handler, call);  // to Refresh, or first to Propose
     }
 
@@ -90,7 +98,7 @@ std::optional<RenewPhase> renew_call(Context& context, std::uint64_t no, Handler
 
     // The detours
     case RenewPhase::WaitRead:  // waits until read_loop has heard from a majority, or has failed
-      return handler.error ? refuse(handler, not_primary()) : RenewPhase::Admit;
+      return after_leadership_check(handler);
     case RenewPhase::CatchUp:  // waits for the apply loop, or for a second
       if (!end_catch_up(context, no, call.wait)) return refuse(handler, Errc::TimeoutWaitApplied);
       return RenewPhase::Admit;

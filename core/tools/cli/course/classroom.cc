@@ -29,7 +29,8 @@ namespace {
 std::string python_for_server() {
   std::vector<std::string> candidates{platform::variable("ORRERY_PYTHON"),
                                       platform::build_folder() + "/env/bin/python3",
-                                      "/usr/bin/python3", platform::in_path("python3")};
+                                      platform::build_folder() + "/venv/bin/python3",
+                                      platform::in_path("python3"), "/usr/bin/python3"};
   std::erase_if(candidates,
                 [](const std::string& one) { return ::access(one.c_str(), X_OK) != 0; });
   const auto has_library = [](const std::string& python) {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"go/build"
 	"os"
 	"reflect"
 	"slices"
@@ -157,9 +156,8 @@ func TestATraceHasTheStructTheLinesAndTheGoroutines(t *testing.T) {
 		withLines("at:@call name:send state:waits for n2's reply to RequestVote")) {
 		t.Error(list)
 	}
-	// Before Go 1.24, only the size of a map is shown.
 	votes := fmt.Sprint(m.latest("trace", "state", "votes"))
-	if votes != "map[0:true]" && slices.Contains(build.Default.ReleaseTags, "go1.24") {
+	if votes != "map[0:true]" {
 		t.Error(votes)
 	}
 	m.receive(object{"type": "RequestVote", "call": "x", "rpc": "request", "Term": 7, "From": 1})

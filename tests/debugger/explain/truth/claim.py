@@ -180,7 +180,7 @@ class Said:
         """The matching calls that have succeeded."""
         return [one for one in self.run.calls if 0 < one.ended <= self.at and not one.error and re.match(pattern, one.line)]
 
-    def moved(self, at: int) -> "Said":
+    def moved(self, at: int) -> Said:
         return Said(self.run, at, self.answer, self.match)
 
     def now(self, name: str = "") -> Member:

@@ -28,7 +28,7 @@ class Replay:
             later = (run.times[step] + sum(PAUSES[:count]) / 1000 for count in range(len(PAUSES)))
             self.positions = sorted({self.tip, *(bisect.bisect(times, time) for time in later)})
 
-    def moments(self) -> Iterator["Moment"]:
+    def moments(self) -> Iterator[Moment]:
         """From the time of the question on."""
         yield from (Moment(self, at) for at in self.positions)
         while self.pauses:

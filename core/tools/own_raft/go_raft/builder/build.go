@@ -148,7 +148,7 @@ func (w *workspace) compile(module, wasm string) error {
 	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) {
 		return compileError(w.layout, w.translate(string(output)))
 	} else if err != nil {
-		return fmt.Errorf("cannot run Go: %w; install Go 1.22 or later, or set ORRERY_GO to its go command", err)
+		return fmt.Errorf("cannot run Go: %w; install Go 1.27 or later, or set ORRERY_GO to its go command", err)
 	}
 	return nil
 }

@@ -239,7 +239,7 @@ func (l *life) hello(address uint32) {
 	l.shared.Salt = uint32(l.dice.below("salt", 1<<30))
 	l.shared.OffersSnapshots = l.manifest.CallsCondInstallSnapshot
 	if l.memory.findNames(l.shared.SampleType, l.shared.SampleName); !l.memory.isReadable {
-		l.note(0, "Orrery cannot show the variables or the log with this version of Go; it can with Go 1.22 to 1.26")
+		l.note(0, "Orrery cannot show the variables or the log with this version of Go; it can with Go 1.27")
 	}
 }
 

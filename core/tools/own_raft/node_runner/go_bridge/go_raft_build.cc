@@ -85,13 +85,13 @@ Result<std::string> built_bridge(const std::string& cache, const std::string& sc
   if (!built) return fail(built.error());
   if (built->status == platform::Child::kNoProgram) {
     return fail(Errc::NotFound,
-                text("--go-raft needs Go 1.22 or later, but the program `{}` was not "
+                text("--go-raft needs Go 1.27 or later, but the program `{}` was not "
                      "found. Install Go, or set ORRERY_GO to its path",
                      go));
   }
   if (built->status != 0) {
     return fail(Errc::InvalidArgument,
-                text("Orrery's Go bridge could not be built. It needs Go 1.22 or later, "
+                text("Orrery's Go bridge could not be built. It needs Go 1.27 or later, "
                      "and the first build downloads the module wazero.\n{}",
                      built->err));
   }

@@ -34,7 +34,7 @@ func init() {
 	// (running), and the status is followed by a zero word and the ID.
 	for *(*[2]uint64)(unsafe.Add(currentG(), Shared.StatusAt)) != [2]uint64{2, 1} {
 		if Shared.StatusAt += 8; Shared.StatusAt > 400 {
-			panic("Orrery does not know the goroutines of " + runtime.Version() + "; set ORRERY_GO to Go 1.22 to 1.26")
+			panic("Orrery does not know the goroutines of " + runtime.Version() + "; set ORRERY_GO to Go 1.27")
 		}
 	}
 	sample := any(&Shared)

@@ -104,7 +104,7 @@ bool Controller::execute_typed(std::string_view typed) {
     }
     for (const std::string& one : paste.notes) transcript_.say(LineKind::Note, one);
   } else {
-    const bool is_one_line = trimmed(typed).find('\n') == std::string_view::npos;
+    const bool is_one_line = !trimmed(typed).contains('\n');
     transcript_.complain({.code = Errc::Syntax,
                           .detail = is_one_line ? paste.lines.back().error
                                                 : "nothing was run; " + checked.error().detail});

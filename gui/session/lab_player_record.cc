@@ -34,9 +34,10 @@ void LabPlayer::add_record(const course::LabRecord& other) {
 
 Result<void> LabPlayer::hand_in(const std::string& file) {
   keep_record();
-  if (!is_open() || engine().record().is_empty())
+  if (!is_open() || engine().record().is_empty()) {
     return fail(Errc::NotFound,
                 "There is nothing to hand in yet: answer a question, or do a task.");
+  }
   engine().recorder().record().refresh();
   return engine().record().copy_to(file);
 }

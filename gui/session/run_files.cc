@@ -114,6 +114,17 @@ void RunFiles::open_example(sim::Timeline timeline, const std::string& name) {
   host_.switcher().begin(unedited_document(std::move(run), {.name = name, .key = name}));
 }
 
+namespace {
+
+std::vector<std::string> part_names(const course::LabProgress& course, const std::string& lab) {
+  std::vector<std::string> out;
+  for (const course::Part& part : course.parts())
+    out.push_back(part.name.empty() ? lab : part.name);
+  return out;
+}
+
+}  // namespace
+
 Result<void> RunFiles::open_lab(const std::string& path, Stepping stepping,
                                 const std::string& record_file) {
   if (host_.is_busy()) return LongWork::refusal();
@@ -124,10 +135,7 @@ Result<void> RunFiles::open_lab(const std::string& path, Stepping stepping,
   if (!given) return fail(given.error());
   auto course = course::LabProgress::open(lab->source, given->student());
   if (!course) return fail(course.error());
-  lab->parts.clear();
-  for (const course::Part& part : course->parts()) {
-    lab->parts.push_back(part.name.empty() ? lab->name : part.name);
-  }
+  lab->parts = part_names(*course, lab->name);
   course->set_look_up(host_.long_work().look_up());
   course->grant_script(host_.capabilities().for_opened_file());
   const bool is_script = lab->source.ends_with(".crank");
@@ -270,7 +278,7 @@ Result<void> RunFiles::open_one(const std::string& path, Stepping stepping) {
   const bool is_script = is_file && path.ends_with(".crank");
   const bool is_lab = is_folder && platform::file_exists(path + "/scenario.crank");
   if (!is_script && !is_lab && course::file_type_of(path) != nullptr) return open_members({path});
-  if (!is_file && !is_folder && path.find('/') != std::string::npos && !course::find_script(path)) {
+  if (!is_file && !is_folder && path.contains('/') && !course::find_script(path)) {
     return fail(Errc::NotFound, path + ": there is no such file or folder");
   }
   if (is_script) return open_script(path, stepping);

@@ -78,7 +78,7 @@ void Explainer::add_view_lines(std::vector<script::RecordedProbe>& out) const {
     const std::size_t step = question_position_.position;
     const std::string topic = explain::to_text(model_.answer.question.topic,
                                                sim::Timeline(host_.timeline()).world_at(step));
-    if (topic.find('\n') != std::string::npos) return;
+    if (topic.contains('\n')) return;
     out.push_back(view_line("why", text("{} {}", step, topic)));
     if (model_.shows_details) out.push_back(view_line("details", "on"));
     if (link_) out.push_back(view_line("link", text("{}", *link_ + 1)));

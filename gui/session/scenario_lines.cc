@@ -112,7 +112,7 @@ scene::ScenarioRow ScenarioLinesPanel::row_of(const scenario::UserLine& line,
   LineWording::Words words = wording_.of(line, seen, host_.timeline());
   // The sentence of a fault already says when it struck, though not whom `leader` meant.
   const bool repeats_words = words.is_sentence && line.kind == WaitingFault && !result.is_bad &&
-                             line.text.find("leader") == std::string::npos;
+                             !line.text.contains("leader");
   return {
       .id = line.id,
       .label = {},

@@ -31,9 +31,8 @@ bool ScenarioPanels::answers(std::string_view words) const {
   std::string question(trimmed(words));
   std::ranges::transform(question, question.begin(), lower_case);
   const auto is_named = [&](const outcomes::GoalRow& symptom) {
-    return std::ranges::all_of(split_fields(symptom.name, "-"), [&](std::string_view word) {
-      return question.find(word) != std::string::npos;
-    });
+    return std::ranges::all_of(split_fields(symptom.name, "-"),
+                               [&](std::string_view word) { return question.contains(word); });
   };
   return is_offered() && (question.starts_with("can ") || question.starts_with("could ") ||
                           std::ranges::any_of(outcomes::symptom_rows(), is_named));

@@ -78,7 +78,7 @@ void add_continuations(const std::string& head, std::vector<std::string> words,
 
 Suggestions suggestions_for(std::string_view typed, const script::CompletionNames& names) {
   Suggestions out;
-  if (trimmed(typed).empty() || typed.find('\n') != std::string_view::npos) return out;
+  if (trimmed(typed).empty() || typed.contains('\n')) return out;
   script::Completion found = script::complete(typed, names);
   const bool is_whole = std::erase(found.words, typed.substr(found.begin)) > 0;
   if (is_whole) {

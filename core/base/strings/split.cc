@@ -1,7 +1,8 @@
 #include "base/strings/split.h"
 
 #include <algorithm>
-#include <numeric>
+
+#include "base/containers/counting.h"
 
 namespace orrery {
 
@@ -33,8 +34,7 @@ std::vector<std::string_view> lines_in(std::string_view text) {
 }
 
 std::size_t letters_apart(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> row(b.size() + 1);
-  std::iota(row.begin(), row.end(), std::size_t{0});
+  std::vector<std::size_t> row = counting(b.size() + 1);
   for (const char letter : a) {
     std::size_t corner = row[0]++;
     for (std::size_t j = 0; j < b.size(); ++j) {

@@ -54,9 +54,8 @@ std::size_t columns_of_code(std::uint32_t code) {
 bool may_break_before(std::uint32_t code) {
   constexpr std::u32string_view kClosingMarks =
       U"\u3001\u3002\u300b\u300d\u300f\u3011\uff01\uff09\uff0c\uff1a\uff1b\uff1f";
-  return code == ' ' ||
-         (is_in_ranges(kUnspaced, code) && columns_of_code(code) > 0 &&
-          kClosingMarks.find(static_cast<char32_t>(code)) == std::u32string_view::npos);
+  return code == ' ' || (is_in_ranges(kUnspaced, code) && columns_of_code(code) > 0 &&
+                         !kClosingMarks.contains(static_cast<char32_t>(code)));
 }
 
 }  // namespace

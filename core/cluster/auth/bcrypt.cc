@@ -104,9 +104,7 @@ std::array<std::uint32_t, 6> slow_hash(const Blowfish::Key& key, const Blowfish:
 // malformed.
 std::string crypted(std::string_view password, std::string_view setting) {
   static constexpr std::string_view kKinds = "aby";
-  if (setting.size() < kHashAt || kKinds.find(setting[2]) == std::string_view::npos ||
-      setting[3] != '$')
-    return {};
+  if (setting.size() < kHashAt || !kKinds.contains(setting[2]) || setting[3] != '$') return {};
   const auto salt = read_salt(setting.substr(kSaltAt, kHashAt - kSaltAt));
   const auto cost = whole_number<std::uint32_t>(setting.substr(4, 2)).value_or(0);
   if (!salt || cost < 4 || cost > 31) return {};

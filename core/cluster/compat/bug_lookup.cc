@@ -24,7 +24,7 @@ std::string_view similar_bug_name(std::string_view word) {
   const auto nearest = std::ranges::min_element(bug_table(), {}, distance);
   if (distance(*nearest) <= nearest->name.size() / 2) return nearest->name;
   for (const BugRow& row : bug_table()) {
-    if (word.size() >= kShortestPart && row.name.find(word) != std::string_view::npos) {
+    if (word.size() >= kShortestPart && row.name.contains(word)) {
       return row.name;
     }
   }

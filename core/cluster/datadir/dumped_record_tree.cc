@@ -118,7 +118,7 @@ Tree bytes(std::string name, BytesView value) {
 }
 
 Tree json(std::string name, BytesView value) {
-  const bool is_one = !parse_json(value).is_discarded() && value.find('\n') == BytesView::npos;
+  const bool is_one = !parse_json(value).is_discarded() && !value.contains('\n');
   return leaf(std::move(name), is_one ? Tree::Kind::Json : Tree::Kind::Bytes, value);
 }
 

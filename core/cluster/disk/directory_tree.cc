@@ -14,7 +14,7 @@ bool is_below(std::string_view path, std::string_view dir) {
 
 // Reports whether `path` is directly in `dir`.
 bool is_in(std::string_view path, std::string_view dir) {
-  if (dir.empty() || dir == ".") return path.find('/') == path.npos;
+  if (dir.empty() || dir == ".") return !path.contains('/');
   return is_below(path, dir) && path.find('/', dir.size() + 1) == path.npos;
 }
 

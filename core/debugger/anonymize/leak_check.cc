@@ -94,7 +94,7 @@ class LeakSearch {
   Result<void> check(std::string_view input, std::size_t least, std::string_view place,
                      std::string_view excuse = {}) const {
     auto found = find(input, least, excuse);
-    if (!found && input.find('\\') != std::string_view::npos) {
+    if (!found && input.contains('\\')) {
       const std::string plain = without_escapes(input);
       found = find(plain, least, excuse);
       if (!found) found = find(without_escapes(plain), least, excuse);
@@ -147,8 +147,7 @@ class LeakSearch {
       const bool is_within_word = (at > 0 && is_alphanumeric(text[at - 1])) ||
                                   (end < text.size() && is_alphanumeric(text[end]));
       if (found.size() < kLeastInData && is_within_word) continue;
-      if (vocabulary_.find(found) == std::string::npos && excuse.find(found) == excuse.npos)
-        return found;
+      if (!vocabulary_.contains(found) && !excuse.contains(found)) return found;
     }
     return std::nullopt;
   }

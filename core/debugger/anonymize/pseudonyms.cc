@@ -53,7 +53,7 @@ std::vector<Entries> groups_of(Entries texts, std::size_t at) {
 int lone_letter(std::uint64_t random, const Entry& entry, std::size_t at) {
   constexpr std::string_view kVowels = "aeiou";
   constexpr std::string_view kOthers = "bdfgklmnprstvz";
-  const bool after_vowel = at > 0 && kVowels.find(entry.second[at - 1]) != kVowels.npos;
+  const bool after_vowel = at > 0 && kVowels.contains(entry.second[at - 1]);
   const std::string_view from = after_vowel || at == 0 ? kOthers : kVowels;
   return from[random % from.size()];
 }

@@ -72,7 +72,7 @@ std::size_t length_of_operator(std::string_view rest) {
   std::string_view partners = "-";
   if (second == first) partners = "+-&|:<=";
   if (second == '=') partners = "+-*/%&|^<>=!";
-  return partners.find(first) == std::string_view::npos ? 1 : 2;
+  return !partners.contains(first) ? 1 : 2;
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ bool is_in_capitals(std::string_view word) {
 // A constant in capitals is neither called nor the start of a statement.
 bool is_used_like_macro(const CppTokens& tokens, std::size_t at) {
   if (!is_in_capitals(tokens[at]) || tokens.is_any(at - 1, {".", "->", "::"})) return false;
-  if (tokens[at + 1] == "(" || tokens[at].find("CONSTEXPR") != std::string_view::npos) return true;
+  if (tokens[at + 1] == "(" || tokens[at].contains("CONSTEXPR")) return true;
   return tokens.is_any(at - 1, {";", "{", "}", ")", "else", "do"}) &&
          (tokens.is_word(at + 1) || tokens.is_any(at + 1, {";", "{", "++", "--"}));
 }

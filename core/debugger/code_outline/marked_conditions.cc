@@ -47,7 +47,7 @@ std::string calls_with_values(std::string_view function, std::string_view commen
   std::string out;
   for (const std::string& name : backquoted_in(comment)) {
     out.append("::orrery::probes::").append(function).append("(").append(as_string_literal(name));
-    const bool has_call = name.find('(') != std::string::npos;
+    const bool has_call = name.contains('(');
     out.append(", ").append(has_call ? "::orrery::probes::Unrecorded().gives(" + name + ")" : name);
     out.append("), ");
   }
@@ -245,8 +245,7 @@ class MarkReader {
     const bool begins_like_variable =
         !name.empty() && ((name[0] >= 'a' && name[0] <= 'z') || name[0] == '*');
     const bool is_constant = name.size() > 1 && name[0] == 'k' && name[1] >= 'A' && name[1] <= 'Z';
-    if (!begins_like_variable || is_constant || name.size() > kLongestName ||
-        name.find("::") != std::string::npos ||
+    if (!begins_like_variable || is_constant || name.size() > kLongestName || name.contains("::") ||
         tokens_.is_any(range.begin, {"nullptr", "true", "false", "this"})) {
       return;
     }

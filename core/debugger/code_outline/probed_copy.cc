@@ -16,7 +16,7 @@ std::string head_of_copy(std::string_view original, const Outline& outline,
   std::string out = outline.probes.empty() ? "" : "#include \"base/probes/probe.h\"\n";
   if (!marks.empty()) out += "#include \"base/probes/condition_probe.h\"\n";
   for (const Insertion& mark : marks) {
-    if (mark.code.find("Unrecorded()") == std::string::npos) continue;
+    if (!mark.code.contains("Unrecorded()")) continue;
     out += "#include \"base/probes/unrecorded.h\"\n";
     break;
   }

@@ -23,8 +23,7 @@ namespace {
 
 // A command that is too long for a label loses its last words, since the first ones say what it does.
 std::string command_label(std::string line) {
-  while (narration::cut(line) != line && line.find(' ') != std::string::npos)
-    line.resize(line.rfind(' '));
+  while (narration::cut(line) != line && line.contains(' ')) line.resize(line.rfind(' '));
   return narration::cut(line);
 }
 

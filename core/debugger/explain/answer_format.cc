@@ -124,7 +124,7 @@ std::string markdown_text(std::string_view plain) {
   constexpr std::string_view kMarkup = "\\`*_[]<>&|~#!@$";
   std::string out;
   for (const char letter : valid_utf8(plain)) {
-    if (kMarkup.find(letter) != std::string_view::npos) out += '\\';
+    if (kMarkup.contains(letter)) out += '\\';
     out += letter == '\n' || letter == '\r' ? ' ' : letter;
   }
   return out;
@@ -132,7 +132,7 @@ std::string markdown_text(std::string_view plain) {
 
 std::string fenced(std::string_view code) {
   std::string fence = "```";
-  while (code.find(fence) != std::string_view::npos) fence += '`';
+  while (code.contains(fence)) fence += '`';
   return text("{}\n{}{}{}\n", fence, code, code.ends_with('\n') ? "" : "\n", fence);
 }
 
@@ -191,7 +191,7 @@ std::string chain_text(const WhyAnswer& answer) {
   std::string out;
   for (const WhyLink& link : links) {
     const std::string line = labeled_line_text(answer, link);
-    const bool is_repeated = answer.sentence.find(link.sentence) != std::string::npos;
+    const bool is_repeated = answer.sentence.contains(link.sentence);
     if (is_repeated && line.empty() && !link.is_tested()) continue;
     out +=
         timed_lines(seconds_text(link.time, is_fine),

@@ -106,7 +106,7 @@ ChangedReplay::ChangedReplay(const ReplaySource& source, RunChange change, std::
     : source_(&source),
       change_(std::move(change)),
       end_(end),
-      programs_(programs),
+      programs_(std::move(programs)),
       state_(starting_state(source, change_)),
       first_changed_(change_.first_step()),
       next_(source.checkpoint_before(first_changed_ - 1).first + 1),

@@ -28,7 +28,7 @@ std::optional<std::string> flag_in_release(std::string_view name, server::Releas
   std::string_view spelling;
   server::each_server_flag([&](const server::ServerFlagRow& row, auto /*field*/) {
     if (row.name != name) return;
-    const bool is_current = row.lines.find(minor_digit_of(release.line)) != std::string_view::npos;
+    const bool is_current = row.lines.contains(minor_digit_of(release.line));
     // An experimental flag that reached 3.4 or 3.5 did so in a patch release, and is listed with that.
     const auto late = server::late_flags();
     const bool has_old_name =

@@ -15,7 +15,7 @@ using EffectKind = server::ProgramOperation::Kind;
 
 bool applies_request(const HandlerRun& run, const std::string& quoted_id) {
   return std::ranges::any_of(run.effects, [&](const server::ProgramOperation& one) {
-    return one.kind == EffectKind::Apply && one.value.find(quoted_id) != std::string::npos;
+    return one.kind == EffectKind::Apply && one.value.contains(quoted_id);
   });
 }
 
@@ -28,7 +28,7 @@ const HandlerRun* proposal_of(const HandlerHistory& history, const HandlerRun& n
   if (found == nullptr || !found->is_leader() || found->log.last_index() < found->log.first_index())
     return nullptr;
   const std::string_view entry = found->log.at(found->log.last_index()).data.view();
-  return entry.find(json_string(id)) == std::string_view::npos ? nullptr : found;
+  return !entry.contains(json_string(id)) ? nullptr : found;
 }
 
 HandlerLinks wrong_response(const HandlerHistory& history, const HandlerRun& /*before*/,
@@ -73,7 +73,7 @@ HandlerLinks last_repeated_request(const HandlerHistory& history, const HandlerR
       const std::uint64_t first = applied.lower_bound({effect.value, 0})->second;
       if (first == effect.index || one.member != now.member || one.step > now.step) continue;
       const auto id = std::ranges::find_if(requests, [&](const std::string& request) {
-        return effect.value.find(json_string(request)) != std::string::npos;
+        return effect.value.contains(json_string(request));
       });
       if (id == requests.end()) continue;
       out = {handler_link(one, "apply",

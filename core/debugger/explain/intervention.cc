@@ -244,8 +244,7 @@ std::string short_line(std::string_view line) {
   std::vector<std::string> words;
   for (const std::string_view word : split_fields(line.substr(0, line.find('\n')), " ")) {
     const bool is_flag = word.starts_with("--");
-    if (word.starts_with("--id=") || (is_flag && word.find("password=") != std::string_view::npos))
-      continue;
+    if (word.starts_with("--id=") || (is_flag && word.contains("password="))) continue;
     words.emplace_back(word.starts_with("--user=") ? word.substr(0, word.find(':')) : word);
   }
   return narration::cut(with_escapes(joined(words, " ")), kMaxLength);

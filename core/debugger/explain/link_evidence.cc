@@ -14,7 +14,7 @@ using narration::Evidence;
 using narration::NamedItem;
 
 bool link_says(const WhyLink& link, std::string_view words) {
-  return link.sentence.find(words) != std::string::npos;
+  return link.sentence.contains(words);
 }
 
 std::string key_in_question(const WhyQuestion& question) {

@@ -81,7 +81,7 @@ std::optional<std::string> name_if_matched(const StateName& field, std::string_v
   if (!path.starts_with(field.path.substr(0, star)) || !path.substr(star).ends_with(suffix))
     return std::nullopt;
   const std::string_view key = path.substr(star, path.size() - star - suffix.size());
-  if (key.find("].") != std::string_view::npos) return std::nullopt;
+  if (key.contains("].")) return std::nullopt;
   if (const std::size_t at = name.find('*'); at != std::string::npos) name.replace(at, 1, key);
   return name;
 }
@@ -129,8 +129,7 @@ std::string difference_clause(const StateDifference& difference) {
   const std::uint32_t no = difference.member;
   if (field) {
     const auto shown = [&](const std::string& value) {
-      if (difference.path.find(".error") != std::string::npos && !is_nothing(value))
-        return text("\"{}\"", value);
+      if (difference.path.contains(".error") && !is_nothing(value)) return text("\"{}\"", value);
       return difference.path.ends_with(".vote") && value == "0" ? std::string("none") : value;
     };
     if (is_readable(difference.here) && is_readable(difference.with_fix)) {

@@ -64,7 +64,7 @@ std::string panel_for(std::string_view name) {
     if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
   }
   for (const PanelRule& rule : kPanelRules) {
-    if (lower.find(rule.word) != std::string::npos) return std::string(rule.panel);
+    if (lower.contains(rule.word)) return std::string(rule.panel);
   }
   return {};
 }

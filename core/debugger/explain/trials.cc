@@ -64,7 +64,7 @@ BranchOfRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& oth
 
 Trial::Trial(const ReplaySource& source, RunChange change, TrialGoal goal,
              sim::ExternalNodeInterface programs)
-    : replay_(source, std::move(change), end_of_trial(goal.question), programs),
+    : replay_(source, std::move(change), end_of_trial(goal.question), std::move(programs)),
       goal_(std::move(goal)),
       question_time_(source.timing(goal_.question.position).time) {
   if (holds_alternative<ResultOutcome>(goal_.question.outcome)) replay_.keep_actions();

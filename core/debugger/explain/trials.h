@@ -63,7 +63,7 @@ class Trials {
  public:
   // The source must outlive this object.
   Trials(const ReplaySource& source, sim::ExternalNodeInterface programs)
-      : source_(&source), programs_(programs) {}
+      : source_(&source), programs_(std::move(programs)) {}
 
   // From now on, a result is tested without a fault by playing the scenario without the fault's line.
   // The pointer is never compared.

@@ -25,7 +25,7 @@ std::string escaped_cell_text(std::string_view bytes) {
 
 // `marked` are the first characters before which it puts an apostrophe.
 std::string quoted_cell(std::string_view text, std::string_view marked) {
-  const bool is_marked = !text.empty() && marked.find(text.front()) != std::string_view::npos;
+  const bool is_marked = !text.empty() && marked.contains(text.front());
   std::string out = is_marked ? "\"'" : "\"";
   for (const char c : text) out += c == '"' ? "\"\"" : std::string(1, c);
   return out + "\"";
@@ -38,7 +38,7 @@ std::string csv_cell(std::string_view text) {
 }
 
 std::string csv_data_cell(std::string_view bytes) {
-  const bool is_escaped = is_binary(bytes) || bytes.find('\\') != std::string_view::npos;
+  const bool is_escaped = is_binary(bytes) || bytes.contains('\\');
   return quoted_cell(is_escaped ? escaped_cell_text(bytes) : std::string(bytes), "=+-@\t\r'");
 }
 

@@ -15,7 +15,7 @@ constexpr std::size_t kMermaidCharacters = 48'000;
 std::string mermaid_text(std::string_view input) {
   std::string out;
   for (const char c : valid_utf8(input)) {
-    const bool is_sign = std::string_view("#;:<>\"%{}[]()|\\`").find(c) != std::string_view::npos;
+    const bool is_sign = std::string_view("#;:<>\"%{}[]()|\\`").contains(c);
     if (is_sign) {
       out += text("#{};", static_cast<int>(c));
     } else {

@@ -16,7 +16,7 @@ namespace {
 // Quotes a key or value that could be mistaken for the words around it.
 std::string datum_text(BytesView bytes) {
   const auto is_plain = [](char c) {
-    return c > ' ' && c < '\x7f' && std::string_view("*,;\"'\\").find(c) == std::string_view::npos;
+    return c > ' ' && c < '\x7f' && !std::string_view("*,;\"'\\").contains(c);
   };
   return std::ranges::all_of(bytes, is_plain) ? std::string(bytes) : quoted(bytes);
 }

@@ -53,7 +53,7 @@ std::string call_outcome_cell(const narration::Bar& call, bool is_open) {
 std::string request_cell(const narration::Bar& bar, const sim::World& world) {
   const client::Client* client = sim::find_client(world, bar.client);
   const client::Call* call = client == nullptr ? nullptr : client->calls().find(bar.call);
-  const bool is_cut = bar.label.find("\u2026") != std::string::npos;
+  const bool is_cut = bar.label.contains("\u2026");
   if (!is_cut || call == nullptr || call->line.empty()) return csv_cell(bar.label);
   return csv_cell(call->line);
 }

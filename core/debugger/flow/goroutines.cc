@@ -161,7 +161,7 @@ GoroutineState state_of(const sim::World& world, const Goroutine& goroutine) {
                      server::position_of(member, lane),
                      {}};
   out.is_timed = ready.enabled && ready.due != Nanos(0);
-  out.awaits_disk = out.is_timed && guards.empty() && out.phase.find("sync") != std::string::npos;
+  out.awaits_disk = out.is_timed && guards.empty() && out.phase.contains("sync");
   if (member.faults().paused ||
       world.held().contains(
           sim::Subject{.kind = sim::Subject::Kind::Lane, .owner = member.no(), .lane = lane})) {

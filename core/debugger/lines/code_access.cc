@@ -35,7 +35,7 @@ unsigned line_defining(const SourceFile& file, std::string_view function) {
   const std::string heading = text("{}(", function);
   for (unsigned number = 1; number <= file.line_count(); ++number) {
     const std::string_view code = file.line(number).substr(0, file.line(number).find("//"));
-    if (code.find(heading) != std::string_view::npos) return number;
+    if (code.contains(heading)) return number;
   }
   return 0;
 }

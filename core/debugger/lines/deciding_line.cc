@@ -53,8 +53,7 @@ std::optional<std::uint32_t> refusing_event(const probes::Recording& recording) 
     const ProbeEvent& event = recording.events[at];
     if (event.kind != ProbeEvent::Kind::Statement && event.kind != ProbeEvent::Kind::Case) continue;
     const std::string_view code = code_of_event(recording, event);
-    if (code.find("Errc::") != std::string_view::npos &&
-        code.find("= Errc::") == std::string_view::npos)
+    if (code.contains("Errc::") && !code.contains("= Errc::"))
       return test_before(recording, at).value_or(at);
   }
   const std::uint32_t start = line_start(recording, recording.calls[refusal->call].caller, end);

@@ -50,7 +50,7 @@ bool declares(const LineTrace& trace, const LineStop& stop, std::string_view nam
   const std::string_view left = code.substr(0, code.find_first_of("=({"));
   const std::size_t at = left.rfind(name);
   return at != std::string_view::npos && at > left.find_first_not_of(' ') &&
-         std::string_view(" [&*").find(left[at - 1]) != std::string_view::npos;
+         std::string_view(" [&*").contains(left[at - 1]);
 }
 
 LineNote change_note(std::string_view field, const std::string& before, const std::string& after) {

@@ -42,7 +42,7 @@ std::string find_enumerator(std::string_view type, std::int64_t number) {
   const std::string name = qualified_name(type);
   const std::string heading = text("enum class {} ", last_name(name));
   for (const EmbeddedSource& source : embedded_sources()) {
-    if (source.text.find(heading) == std::string_view::npos) continue;
+    if (!source.text.contains(heading)) continue;
     for (const code_outline::EnumOutline& one : source_file(source.path)->outline().enums) {
       const auto found =
           std::ranges::find(one.enumerators, number, &code_outline::EnumOutline::Enumerator::value);
@@ -241,9 +241,7 @@ std::string ValueNamer::text_of(const ValueCopy& value) {
 }
 
 std::string ValueNamer::number_text(const ValueCopy& value) {
-  const auto is = [&](std::string_view tag) {
-    return std::string_view(value.type).find(tag) != std::string_view::npos;
-  };
+  const auto is = [&](std::string_view tag) { return std::string_view(value.type).contains(tag); };
   const auto unsigned_number = static_cast<std::uint64_t>(value.number);
   if (value.number == INT64_MAX ||
       (value.number == -1 && value.shape == ValueCopy::Shape::Unsigned))

@@ -24,8 +24,7 @@ std::string_view slashes_of(const PlainLine& comment) {
 std::string_view prose_of(const PlainLine& line) {
   const std::string_view code = trimmed(line.code);
   const std::size_t slashes = slashes_of(line).size();
-  const bool is_prose = code.starts_with("//") && code.find(' ') == slashes &&
-                        code.find("  ") == std::string_view::npos;
+  const bool is_prose = code.starts_with("//") && code.find(' ') == slashes && !code.contains("  ");
   return is_prose && line.markers.empty() ? code.substr(slashes + 1) : std::string_view();
 }
 

@@ -91,7 +91,7 @@ bool is_scaffolding(const Statement& one, const server::Behavior& behavior) {
       std::string_view(one.code).substr(0, one.code.find_first_of("( "));
   if (callee.starts_with("unsafe_")) return behavior.omitted_rules.empty();
   return one.code.starts_with("say(") || one.code.starts_with("ORRERY_FIELDS(") ||
-         (one.code.starts_with("if (") && one.code.find(") say(") != std::string::npos);
+         (one.code.starts_with("if (") && one.code.contains(") say("));
 }
 
 bool is_plain_if(const Statement& head, const Statement& end) {

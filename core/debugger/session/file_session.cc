@@ -307,7 +307,7 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
     outcome.error =
         script::place_of(done.error())
             ? done.error()
-            : script::fail_at(command.place, done.error().detail, done.error().code).value();
+            : script::fail_at(command.place, done.error().detail, done.error().code).error();
   }
   if (!outcome.error) note_expected(command.body);
   // Discard the output of an included script.
@@ -330,7 +330,7 @@ void FileSession::note_expected(const script::CommandBody& body) {
 bool FileSession::expects_violation(std::string_view invariant) const {
   if (expected_.run != interpreter_.adoptions()) return false;
   for (const std::string& line : expected_.output) {
-    if (line.find(invariant) != std::string::npos) return true;
+    if (line.contains(invariant)) return true;
   }
   return expected_.has_counted;
 }
@@ -442,6 +442,16 @@ Result<void> FileSession::write(const Output& output, const script::TextPlace& f
 
 // Carries out and clears the demands that need files. A script that saves and loads expects to go on from the last
 // step, with no breakpoints, so its `load` restores only the branch.
+Result<void> FileSession::save_as_asked(const script::Save& asked, const script::TextPlace& from,
+                                        script::Outcome& outcome) {
+  return write({asked.file, kRunEndings, true, asked.is_forced}, from, outcome,
+               [&](const std::string& path) {
+                 if (path.ends_with(".crank"))
+                   return write_scenario(*this, path, progress_callback_, outcome);
+                 return asked.only_branch ? save_branch(path) : save(path);
+               });
+}
+
 Result<void> FileSession::do_demand(script::Outcome& outcome, const script::TextPlace& from) {
   using Path = const std::string&;
   const script::Demand demand = std::exchange(outcome.demand, {});
@@ -453,14 +463,7 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
   if (holds_alternative<script::Listen>(demand) && !capabilities_.listens) return may_not_listen();
   return visit(
       Overloaded{
-          [&](const script::Save& one) {
-            return write({one.file, kRunEndings, true, one.is_forced}, from, outcome,
-                         [&](Path path) {
-                           if (path.ends_with(".crank"))
-                             return write_scenario(*this, path, progress_callback_, outcome);
-                           return one.only_branch ? save_branch(path) : save(path);
-                         });
-          },
+          [&](const script::Save& one) { return save_as_asked(one, from, outcome); },
           [&](const script::Eject& one) {
             return write({one.folder}, from, outcome,
                          [&](Path path) { return eject(one.member, path); });

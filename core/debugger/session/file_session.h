@@ -114,6 +114,8 @@ class FileSession {
   script::Outcome carry_out(const script::Command& command, std::string line,
                             const std::string& written);
   void note_expected(const script::CommandBody& body);
+  Result<void> save_as_asked(const script::Save& asked, const script::TextPlace& from,
+                             script::Outcome& outcome);
   Result<void> do_demand(script::Outcome& outcome, const script::TextPlace& from);
   struct Output {
     std::string name;

@@ -24,7 +24,7 @@ bool depends_on_directory(const std::string& program) {
   if (const auto raft = external_node::go_raft_of(program)) return !raft->folder.starts_with('/');
   bool is_first = true;
   for (const std::string_view word : split_fields(program, " \t'\"")) {
-    const bool is_in_path = std::exchange(is_first, false) && word.find('/') == word.npos;
+    const bool is_in_path = std::exchange(is_first, false) && !word.contains('/');
     if (!is_in_path && !word.starts_with('/')) return true;
   }
   return false;
@@ -39,7 +39,7 @@ std::string own_programs_line(const std::string& program) {
 
 bool is_own_program(const std::string& program) {
   const std::string known = "\n" + platform::read_file(own_programs_file()).value_or("");
-  return known.find("\n" + own_programs_line(program)) != std::string::npos;
+  return known.contains("\n" + own_programs_line(program));
 }
 
 std::string function_program(const std::string& path, const std::string& source) {

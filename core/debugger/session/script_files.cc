@@ -61,7 +61,7 @@ Result<std::string> ScriptFiles::to_read(const std::string& name, const std::str
                                          const Capabilities& capabilities) const {
   if (const auto found = written_.find(name); found != written_.end()) return found->second;
   for (const auto& [folder, path] : written_) {
-    const bool is_inside = name.starts_with(folder + "/") && name.find("..") == std::string::npos;
+    const bool is_inside = name.starts_with(folder + "/") && !name.contains("..");
     if (is_inside) return path + name.substr(folder.size());
   }
   const std::string beside = platform::folder_of(script) + name;

@@ -77,7 +77,7 @@ LabScene ScriptPlayer::next() {
             scene.command.place,
             "a script cannot start the API server for external clients; use `listen` in "
             "`orrery console` or in the debugger")
-            .value();
+            .error();
   }
   const auto end_block = [&](std::size_t block, const script::Outcome& printed) {
     auto same = session_.compare(script_.file, script_.blocks[block], printed);
@@ -135,11 +135,12 @@ void ScriptPlayer::find_broken(std::vector<ViolatedInvariant>& found, std::uint3
     const bool is_known = std::any_of(
         found.begin() + of_earlier_runs, found.end(),
         [&](const ViolatedInvariant& one) { return one.what.invariant == what.invariant; });
-    if (!is_known)
+    if (!is_known) {
       found.push_back({.what = what,
                        .step = step,
                        .ended_by = ended_by,
                        .is_expected = session_.expects_violation(what.invariant)});
+    }
   };
   const script::Report report = session_.interpreter().report(true);
   for (const script::Finding& one : report.steps) add(one.what, one.position);

@@ -55,7 +55,7 @@ Result<std::string> read_source(const std::string& file) {
     return fail(Errc::InvalidArgument,
                 text("{}: this is {}; save the C++ code as plain text", file, kind));
   }
-  if (source.find('\0') != std::string::npos) {
+  if (source.contains('\0')) {
     return fail(Errc::InvalidArgument,
                 text("{}: this is a binary file, or text that is not UTF-8; save the C++ code as "
                      "UTF-8",

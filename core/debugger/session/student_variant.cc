@@ -128,8 +128,7 @@ void choose_replacements(const std::vector<script::SourceLine>& lines, Rng& rng,
 
 // Variants are made line by line, which UTF-16 and lone carriage returns would defeat.
 std::string with_plain_lines(std::string_view bytes) {
-  const bool is_plain =
-      bytes.find('\0') == std::string_view::npos && bytes.find('\n') != std::string_view::npos;
+  const bool is_plain = !bytes.contains('\0') && bytes.contains('\n');
   return is_plain ? std::string(bytes) : script::utf8_text(bytes);
 }
 
@@ -190,8 +189,7 @@ Variation variation_for(const std::string& file, std::string_view student, std::
   const auto bytes = platform::read_file(file);
   if (student.empty() || !bytes || student_in(file)) return {};
   // Up to 0.4.3, a lab in UTF-16 had no variants, and its records must replay without one.
-  if (model <= server::server_model_of("0.4.3") && bytes->find('\0') != std::string::npos)
-    return {};
+  if (model <= server::server_model_of("0.4.3") && bytes->contains('\0')) return {};
   const std::vector<script::SourceLine> lines = all_lines(file, *bytes);
   for (std::uint64_t attempt = 0; attempt < kMaxTries; ++attempt) {
     Variation out{.seed = combine(digest_bytes(student), attempt), .replacements = {}};

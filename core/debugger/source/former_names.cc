@@ -189,7 +189,7 @@ std::optional<SourcePlace> place_of_case(const FormerPhase& former) {
   const std::string label = text("Phase::{}:", former.phase);
   bool is_in_case = false;
   for (unsigned line = start->line; line <= function->last_line; ++line) {
-    is_in_case = is_in_case || file.line(line).find(label) != std::string_view::npos;
+    is_in_case = is_in_case || file.line(line).contains(label);
     if (is_in_case && (file.site_at(line) || !file.has_probes())) return SourcePlace{&file, line};
   }
   return std::nullopt;
@@ -224,7 +224,7 @@ std::span<const FormerName> former_names() {
 Result<SourcePlace> find_stored_place(std::string_view name) {
   Result<SourcePlace> today = find_place(name);
   if (today) return today;
-  if (name.find('.') == std::string_view::npos) {
+  if (!name.contains('.')) {
     const auto phase = std::ranges::find(kFormerPhases, name, &FormerPhase::was);
     const auto start = phase == kFormerPhases.end() ? std::nullopt : place_of_case(*phase);
     if (start) return *start;

@@ -18,8 +18,8 @@ namespace {
 int rank_of_file(std::string_view path) {
   constexpr std::array<std::string_view, 6> kFolders{"/backend/", "/compat/", "/datadir/",
                                                      "/disk/",    "/proto/",  "/v2watch/"};
-  const bool is_format = std::ranges::any_of(
-      kFolders, [&](std::string_view one) { return path.find(one) != std::string_view::npos; });
+  const bool is_format =
+      std::ranges::any_of(kFolders, [&](std::string_view one) { return path.contains(one); });
   return (path.ends_with(".h") ? 2 : 0) + (is_format ? 1 : 0);
 }
 
@@ -88,7 +88,7 @@ std::vector<Definition> all_definitions(std::string_view name) {
   const std::string_view word = name.substr(name.rfind(':') + 1);
   const std::string member = text("::{}", name);
   for (const EmbeddedSource& one : embedded_sources()) {
-    if (word.empty() || one.text.find(word) == std::string_view::npos) continue;
+    if (word.empty() || !one.text.contains(word)) continue;
     const SourceFile* file = source_file(one.path);
     for (const SourceFunction& function : file->functions()) {
       if (function.name == name || function.name.ends_with(member))
@@ -104,8 +104,8 @@ std::vector<Definition> all_definitions(std::string_view name) {
 Result<SourcePlace> find_definition(std::string_view name) {
   std::vector<Definition> found = all_definitions(name);
   // A constructor has its class's name, and a field may have a function's.
-  const bool is_type = !name.empty() && lower_case(name.front()) != name.front() &&
-                       name.find(':') == std::string_view::npos;
+  const bool is_type =
+      !name.empty() && lower_case(name.front()) != name.front() && !name.contains(':');
   keep_best(found, [&](const Definition& one) {
     return std::pair(one.is_function == is_type, rank_of_file(one.place.file->path()));
   });
@@ -173,7 +173,7 @@ std::string to_text(const SourceSite& site) {
 }
 
 Result<SourcePlace> find_place(std::string_view name) {
-  if (name.find('.') == std::string_view::npos) return find_definition(name);
+  if (!name.contains('.')) return find_definition(name);
   const std::size_t colon = name.find(':');
   const auto file = find_source_file(name.substr(0, colon));
   if (!file) return fail(file.error());
@@ -190,8 +190,8 @@ Result<SourcePlace> find_bug_line(std::string_view bug) {
   for (const EmbeddedSource& source : embedded_sources()) {
     const std::vector<std::string_view> lines = lines_in(source.text);
     for (unsigned i = 0; i < lines.size(); ++i) {
-      if (lines[i].find("has_bug(") == std::string_view::npos) continue;
-      if (without_word_breaks(lines[i]).find(test) != std::string::npos)
+      if (!lines[i].contains("has_bug(")) continue;
+      if (without_word_breaks(lines[i]).contains(test))
         return SourcePlace{source_file(source.path), i + 1};
     }
   }
@@ -224,8 +224,8 @@ std::vector<SourcePlace> search_source(std::string_view part) {
   for (const EmbeddedSource& one : embedded_sources()) {
     const SourceFile* file = source_file(one.path);
     const auto consider = [&](std::string_view name, unsigned line) {
-      if (without_word_breaks(name).find(wanted) != std::string::npos)
-        found.push_back({{name.find(part) == std::string_view::npos, name.size()}, {file, line}});
+      if (without_word_breaks(name).contains(wanted))
+        found.push_back({{!name.contains(part), name.size()}, {file, line}});
     };
     consider(one.path.substr(one.path.rfind('/') + 1), 1);
     for (const SourceFunction& function : file->functions())

@@ -56,7 +56,7 @@ SourcePlace standing_line(const sim::World& world, const flow::Goroutine& gorout
   const SourceFile& file = *heading->file;
   const std::string label = case_label_of(phase);
   for (unsigned line = heading->line; line <= file.function_at(heading->line)->last_line; ++line) {
-    if (file.line(line).find(label) != std::string_view::npos) return {&file, line};
+    if (file.line(line).contains(label)) return {&file, line};
   }
   return *heading;
 }

@@ -161,7 +161,7 @@ void ask_program(Effects& effects, Member& member, const Packet& packet,
 }
 
 std::string call_error(const ProgramState& program, const ProgramOperation& operation) {
-  if (!operation.name.starts_with('c') || operation.name.find('.') == std::string::npos) {
+  if (!operation.name.starts_with('c') || !operation.name.contains('.')) {
     return text("no client request has the ID {}; expected the `id` field of an `ask` event",
                 quoted(operation.name));
   }

@@ -15,7 +15,7 @@ namespace {
 using ErrorLines = std::span<const std::string_view>;
 
 bool mentions(std::string_view line, std::string_view phrase) {
-  return line.find(phrase) != std::string_view::npos;
+  return line.contains(phrase);
 }
 
 std::string_view base_name(std::string_view path) {

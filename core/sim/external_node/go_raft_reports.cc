@@ -9,7 +9,7 @@ namespace {
 
 // Returns null if the reply does not show this field. Few do, so most are not parsed.
 Json shown_field(const std::string& reply, std::string_view name) {
-  if (reply.find(name) == std::string::npos) return {};
+  if (!reply.contains(name)) return {};
   for (const Json& effect : parse_json(reply)) {
     const Json* shown = json_member(effect, "show");
     if (const Json* field = shown == nullptr ? nullptr : json_member(*shown, name)) return *field;

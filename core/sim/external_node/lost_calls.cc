@@ -22,7 +22,7 @@ constexpr std::string_view kFailureMark = " fails (call ";
 bool has_replied(const server::ProgramState& program, std::size_t event, const std::string& id) {
   const std::string reply = text(R"("call":{},"rpc":"reply")", json_string(id));
   for (std::size_t i = event; i < program.answers.size(); ++i) {
-    if (program.answers[i].find(reply) != std::string::npos) return true;
+    if (program.answers[i].contains(reply)) return true;
   }
   return false;
 }
@@ -30,7 +30,7 @@ bool has_replied(const server::ProgramState& program, std::size_t event, const s
 // Reuses the lane of an earlier failure, so that a long partition does not add a lane for each call.
 std::uint64_t free_timer_number(server::ProgramState& program) {
   for (const auto& [name, timer] : program.timers) {
-    if (timer.due || name.find(kFailureMark) == std::string::npos) continue;
+    if (timer.due || !name.contains(kFailureMark)) continue;
     const std::uint64_t number = timer.no;
     program.timers.erase(std::string(name));
     return number;
@@ -60,7 +60,7 @@ std::vector<LostCall> unanswered_calls(const server::Member& callee) {
   std::vector<LostCall> out;
   const server::ProgramState& program = *callee.program();
   for (std::size_t i = 0; i < program.events.size(); ++i) {
-    if (program.events[i].find(R"("rpc":"request")") == std::string::npos) continue;
+    if (!program.events[i].contains(R"("rpc":"request")")) continue;
     const Json event = parse_json(program.events[i]);
     const Json* body = json_member(event, "body");
     if (body == nullptr) continue;

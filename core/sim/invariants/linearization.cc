@@ -1,9 +1,9 @@
 #include "sim/invariants/linearization.h"
 
 #include <algorithm>
-#include <numeric>
 #include <tuple>
 
+#include "base/containers/counting.h"
 #include "base/overloaded.h"
 
 namespace orrery::invariants {
@@ -51,8 +51,7 @@ std::optional<AnsweredCall> effect_of(const rpc::Request& request, const rpc::Re
 }
 
 std::vector<std::optional<Nanos>> linearization_points(std::span<const AnsweredCall> effects) {
-  std::vector<std::size_t> order(effects.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::vector<std::size_t> order = counting(effects.size());
   std::ranges::stable_sort(order, {}, [&](std::size_t i) {
     return std::tuple(effects[i].revision, !effects[i].writes, effects[i].invoked);
   });

@@ -164,7 +164,7 @@ Result<Edn> EdnReader::read_one(int depth) {
   if (depth == kDeepest) return syntax_error("brackets are nested too deeply");
   if (first == '"') return read_text();
   if (first == '#') return read_marked(depth);
-  if (kBrackets.find(first) == std::string_view::npos) return read_word();
+  if (!kBrackets.contains(first)) return read_word();
   const bool is_closing = first == ']' || first == ')' || first == '}';
   if (is_closing) return syntax_error(text("unexpected {}", first));
   take();
@@ -211,7 +211,7 @@ Edn EdnReader::read_word() {
   do {
     ++at_;
   } while (at_ < text_.size() && !is_blank(text_[at_]) &&
-           std::string_view("[](){}\";").find(text_[at_]) == std::string_view::npos);
+           !std::string_view("[](){}\";").contains(text_[at_]));
   const std::string_view word = without_zero_fraction(text_.substr(begin, at_ - begin));
   if (word == "nil" || (is_json_ && (word == "null" || word == "NaN"))) return {};
   const bool is_keyword = word.starts_with(':');

@@ -50,7 +50,7 @@ Result<std::optional<ClientEvent>> event_of_line(std::string_view line, std::str
     const std::size_t end = std::min(line.find_first_of(kBlanks, at), line.size());
     const auto type = type_of(line.substr(at, end - at));
     const auto process = whole_number<std::int64_t>(last_word(line.substr(0, at)));
-    if (!type || !process || at == 0 || kBlanks.find(line[at - 1]) == std::string_view::npos) {
+    if (!type || !process || at == 0 || !kBlanks.contains(line[at - 1])) {
       continue;
     }
     EdnReader rest(line.substr(end));
@@ -76,7 +76,7 @@ bool has_event_line(std::string_view bytes) {
     const std::size_t end = std::min(bytes.find('\n'), bytes.size() - 1);
     const std::string_view line = trimmed(bytes.substr(0, end + 1));
     bytes.remove_prefix(end + 1);
-    if (line.empty() || std::string_view("{:\"").find(line.front()) != line.npos) continue;
+    if (line.empty() || std::string_view("{:\"").contains(line.front())) continue;
     std::string_view unread;
     if (line.find('{') == 1 || line.starts_with("#jepsen")) continue;
     if (event_of_line(line, unread).value_or(std::nullopt)) return true;
@@ -109,7 +109,7 @@ Result<void> refuse_repeated_fields(const Edn& map) {
 
 bool is_of_nemesis(const Edn& map) {
   const Edn* const process = map.find("process");
-  return process != nullptr && process->text.find("nemesis") != std::string::npos;
+  return process != nullptr && process->text.contains("nemesis");
 }
 
 // A history of one client may leave it unnamed.
@@ -292,9 +292,8 @@ Result<std::optional<ClientEvent>> EventReader::read_line(std::size_t line) {
     return event;
   }
   is_in_message_ = true;
-  if (line_text.find(":nemesis") != line_text.npos && !resembles_event(line_text))
-    return std::nullopt;
-  const bool is_analysis = is_log_ && (continues || line_text.find(":valid?") != line_text.npos);
+  if (line_text.contains(":nemesis") && !resembles_event(line_text)) return std::nullopt;
+  const bool is_analysis = is_log_ && (continues || line_text.contains(":valid?"));
   skip(line, line_text, is_analysis ? resembles_event_line(line_text) : resembles_event(line_text));
   return std::nullopt;
 }

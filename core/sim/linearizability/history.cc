@@ -217,10 +217,11 @@ class Reader {
     }
     const bool needs_value =
         (one.kind == Kind::Write && event.what != "delete") || one.kind == Kind::Append;
-    if (needs_value && !event.has_value)
+    if (needs_value && !event.has_value) {
       return fail(
           Errc::Corrupt,
           text("the {} has no :value field; expected the value that it writes", event.what));
+    }
     if (one.kind != Kind::Transaction) {
       if (const auto keyed = check_alike(has_keys_, event.key.has_value(), "key", event); !keyed)
         return keyed;
@@ -343,7 +344,7 @@ Result<History> read_history(std::string_view file, std::string_view bytes) {
   const auto overview = look_through(file, bytes);
   if (!overview) return fail(overview.error());
   // A history that has only injected faults is valid, and trivially linearizable.
-  const bool has_faults = bytes.find("nemesis") != std::string_view::npos;
+  const bool has_faults = bytes.contains("nemesis");
   if (overview->events == 0 && !has_faults) {
     return fail(
         Errc::InvalidArgument,

@@ -57,9 +57,9 @@ void check_health(const MemberSample& one, MonitorPoll& round) {
   if (one.leader == 0)
     round.doubts.push_back(text("{} has no leader, so it cannot serve requests", one.endpoint));
   for (const std::string& error : one.errors) {
-    if (error.find("CORRUPT") != std::string::npos) {
+    if (error.contains("CORRUPT")) {
       round.doubts.push_back(text("{} reports a CORRUPT alarm", one.endpoint));
-    } else if (error.find("alarm") != std::string::npos) {
+    } else if (error.contains("alarm")) {
       round.doubts.push_back(
           text("{} rejects writes: it reports {}", one.endpoint, trimmed(error)));
     }

@@ -25,6 +25,18 @@ void show(const course::SweepFinding& finding, bool json) {
            finding.what));
 }
 
+void show(const course::SweepReport& report, bool json) {
+  for (const course::SweepFinding& finding : report.findings) show(finding, json);
+  if (json) {
+    print_json({{"steps", report.steps},
+                {"crashes", report.crashes},
+                {"findings", report.findings.size()}});
+  } else {
+    out(text("{} steps, {} crashes, {} without full recovery\n", report.steps, report.crashes,
+             report.findings.size()));
+  }
+}
+
 }  // namespace
 
 int sweep(const SweepCommand& options) {
@@ -59,15 +71,7 @@ int sweep(const SweepCommand& options) {
       course::sweep(run.timeline(), {.from = options.from, .every = options.every}, progress);
   if (is_watched) err("\r");
   if (!report) return stopped(report.error());
-  for (const course::SweepFinding& finding : report->findings) show(finding, options.json);
-  if (options.json) {
-    print_json({{"steps", report->steps},
-                {"crashes", report->crashes},
-                {"findings", report->findings.size()}});
-  } else {
-    out(text("{} steps, {} crashes, {} without full recovery\n", report->steps, report->crashes,
-             report->findings.size()));
-  }
+  show(*report, options.json);
   if (report->stopped_at != 0) {
     const int status =
         stopped({Errc::Budget, text("stopped after step {}; --from {} goes on", report->stopped_at,

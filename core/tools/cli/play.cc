@@ -55,7 +55,7 @@ void print_controller(const PlayOptions& options) {
 // Without a name, `why violation` chooses one of several. It takes only a name of one word.
 std::string why_topic_of(const course::ViolatedInvariant& one) {
   const std::string& name = one.what.invariant;
-  return name.find(' ') == std::string::npos ? "violation " + name : std::to_string(one.step);
+  return !name.contains(' ') ? "violation " + name : std::to_string(one.step);
 }
 
 void print_violations(const std::vector<course::ViolatedInvariant>& broken,
@@ -150,9 +150,10 @@ int play(const PlayOptions& options) {
   if (options.rewrite) return rewrite(*file, script_capabilities(options.trust));
   auto play = ScriptPlayer::open(*file);
   if (!play) return stopped(play.error());
-  if (play->done())
+  if (play->done()) {
     return stopped(
         {Errc::Budget, text("{}: nothing was checked, because the script has no commands", *file)});
+  }
   play->session().grant(script_capabilities(options.trust));
   play->session().set_strict(options.strict);
   play->look_at_invariants();

@@ -247,7 +247,7 @@ bool Repl::take_typed(const std::string& line) {
   }
   status_ = kHolds;
   if (entry.kind == script::TranscriptEntry::Kind::Doubtful) {
-    status_ = stopped(script::fail_at(entry.line.place(0), entry.doubt).value());
+    status_ = stopped(script::fail_at(entry.line.place(0), entry.doubt).error());
     return true;
   }
   const bool is_output = entry.kind == script::TranscriptEntry::Kind::Output;
@@ -392,7 +392,7 @@ bool Repl::take_command(const script::ShellCommand& command) {
   }
   if (!allowed) {
     status_ = stopped(
-        script::fail_at((*own)->place, allowed.error().detail, allowed.error().code).value());
+        script::fail_at((*own)->place, allowed.error().detail, allowed.error().code).error());
     return true;
   }
   const auto refusal = outcome_if_unsent(command);
@@ -414,9 +414,10 @@ script::Outcome Repl::execute(const script::Command& command) {
     return !platform::Interrupt::came() || platform::DeferredHangup::came();
   }});
   std::optional<ProgressLine> progress;
-  if (script::arguments_of(command.body, "outcomes") != nullptr)
+  if (script::arguments_of(command.body, "outcomes") != nullptr) {
     session_.interpreter().set_look_up(
         [&line = progress.emplace()] { return goes_on_trying(line); });
+  }
   script::Outcome outcome = session_.execute(command, script::to_text(command.body),
                                              course::raft_grader::check_requirement);
   if (progress) session_.interpreter().set_look_up(goes_on);

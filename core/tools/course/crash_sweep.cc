@@ -20,9 +20,10 @@ Result<std::string> violation_by(const sim::Action& action, explain::CheckedWorl
   if (!run.perform(action)) return fail(run.refusal());
   Violations broken = run.latest();
   // error_from() has its own words for a panic during a start.
-  if (holds_alternative<sim::Restart>(action))
+  if (holds_alternative<sim::Restart>(action)) {
     std::erase_if(broken,
                   [](const Violation& one) { return one.invariant == explain::kPanicInvariant; });
+  }
   return first_of(broken);
 }
 

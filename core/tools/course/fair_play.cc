@@ -21,7 +21,7 @@ bool teaches(const LabProgress& course, std::string_view search) {
   for (std::size_t at = part.lines.first; at < part.lines.end; ++at) {
     const script::CommandBody& body = commands[at]->body;
     if (at >= part.lines.turn && is_command(innermost(body), {search})) return true;
-    if (script::to_text(body).find(text("`{}", search)) != std::string::npos) return true;
+    if (script::to_text(body).contains(text("`{}", search))) return true;
   }
   return false;
 }
@@ -31,7 +31,7 @@ bool shows_commit(const script::CommandBody& body) {
   const auto* plain = get_if<script::PlainCommand>(&body);
   if (plain == nullptr || is_command(body, {"answer", "help"})) return false;
   const std::string line = script::to_text(body);
-  const auto is_named = [&](const char* term) { return line.find(term) != std::string::npos; };
+  const auto is_named = [&](const char* term) { return line.contains(term); };
   return std::ranges::any_of(std::array{"commit", "applied", "consistent"}, is_named) ||
          is_command(body, {"endpoint"}) ||
          (plain->row->group == script::Group::Look && !is_command(body, {"print"}));

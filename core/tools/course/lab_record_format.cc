@@ -41,7 +41,7 @@ std::string command_lines(const std::vector<script::Command>& commands) {
   std::string out;
   for (const script::Command& command : commands) {
     const std::string line = script::to_text(command.body);
-    out += line + (line.find('\n') == std::string::npos ? "\n" : "\n\n");
+    out += line + (!line.contains('\n') ? "\n" : "\n\n");
   }
   return out;
 }
@@ -98,7 +98,7 @@ std::string plain_fact(std::string_view text) {
 // Accepts only the form "57 1f3a9c02 7be4d015", and ignores anything else.
 std::string end_in(std::string_view text) {
   const std::string out = plain_fact(text);
-  const bool is_one = !out.empty() && out.find(' ') != std::string::npos &&
+  const bool is_one = !out.empty() && out.contains(' ') &&
                       out.find_first_not_of("0123456789abcdef ") == std::string::npos;
   return is_one ? out : "";
 }
@@ -332,6 +332,18 @@ void add_attempt_members(const std::string& prefix, const std::vector<Attempt>& 
   }
 }
 
+std::string attempt_lines(std::size_t part, const Attempt& one) {
+  std::string out = text("\n{}{}\n{} {}\n", kPart, part + 1, kAttempt, one.number);
+  if (one.worlds) out += text("{} {}\n", kWorlds, on_one_line(*one.worlds));
+  if (!one.owner.empty()) out += text("{} {}\n", kOwner, on_one_line(one.owner));
+  if (one.is_reached) out += text("{}\n", kReached);
+  if (!one.release.empty()) out += text("{} {}\n", kRelease, one.release);
+  if (one.edition > 1) out += text("{} {}\n", kEdition, one.edition);
+  if (!one.end.empty()) out += text("{} {}\n", kEndMarker, one.end);
+  if (!one.checksum.empty()) out += text("{} {}\n", kChecksum, on_one_line(one.checksum));
+  return out + command_lines(one.commands);
+}
+
 }  // namespace
 
 Result<RecordText> read_record(const std::string& file, std::string_view bytes) {
@@ -347,15 +359,7 @@ std::string to_script(const std::string& lab, const std::string& student,
   if (!student.empty()) out += text("{} {}\n", kStudent, on_one_line(student));
   for (const auto& [part, record] : parts) {
     for (const Attempt& one : record.attempts) {
-      out += text("\n{}{}\n{} {}\n", kPart, part + 1, kAttempt, one.number);
-      if (one.worlds) out += text("{} {}\n", kWorlds, on_one_line(*one.worlds));
-      if (!one.owner.empty()) out += text("{} {}\n", kOwner, on_one_line(one.owner));
-      if (one.is_reached) out += text("{}\n", kReached);
-      if (!one.release.empty()) out += text("{} {}\n", kRelease, one.release);
-      if (one.edition > 1) out += text("{} {}\n", kEdition, one.edition);
-      if (!one.end.empty()) out += text("{} {}\n", kEndMarker, one.end);
-      if (!one.checksum.empty()) out += text("{} {}\n", kChecksum, on_one_line(one.checksum));
-      out += command_lines(one.commands);
+      out += attempt_lines(part, one);
     }
   }
   return out;

@@ -16,7 +16,7 @@ std::string choice_text(const SeenQuestion& question, const std::string& answer)
   // A question with a marked choice was shown in the same order in the package as in the lab.
   if (question.ask.conditions.empty()) return answer;
   const std::size_t choice = script::choice_of(question.ask, answer);
-  const bool is_number = answer.find(')') == std::string::npos;
+  const bool is_number = !answer.contains(')');
   if (!is_number || choice == 0 || choice > question.as_written.size()) return answer;
   return text("{}) {}", choice, question.as_written[choice - 1]);
 }

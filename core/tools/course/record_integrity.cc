@@ -71,9 +71,10 @@ void carry_over_checksums(std::size_t part, std::string_view stored, Attempt& at
   }
   if (attempt.checksum == checksum_of_lines(part, attempt, typed))
     attempt.checksum = checksum_of_lines(part, attempt, current);
-  if (const std::string digest = end_digest_of_lines(typed); attempt.end.ends_with(digest))
+  if (const std::string digest = end_digest_of_lines(typed); attempt.end.ends_with(digest)) {
     attempt.end.replace(attempt.end.size() - digest.size(), digest.size(),
                         end_digest_of_lines(current));
+  }
 }
 
 Integrity integrity_of(std::size_t part, const Attempt& attempt) {

@@ -54,8 +54,7 @@ bool counts_toward(const std::string& what, const std::string& line, TaskRule ru
   const script::CommandRow* row = command_in(line);
   if (row == nullptr) return false;
   if (what == "operations") return is_operation(*row, line);
-  return row->name == what ||
-         (rule == TaskRule::AllEffects && line.find(text(" --{}=", what)) != std::string::npos);
+  return row->name == what || (rule == TaskRule::AllEffects && line.contains(text(" --{}=", what)));
 }
 
 // `words` is a line. In a command that carries another, such as `repeat 3 crash n1`, any word may be a command.
@@ -109,9 +108,8 @@ Result<void> check_allowed(const script::CommandBody& body,
   const std::vector<std::string_view> words = split_fields(line);
   for (const std::string& what : forbidden) {
     if (what == kRewind) continue;
-    const bool is_used = what.find(' ') == std::string::npos
-                             ? uses(words, carries_command, what)
-                             : uses_subcommand(body, carries_command, what);
+    const bool is_used = !what.contains(' ') ? uses(words, carries_command, what)
+                                             : uses_subcommand(body, carries_command, what);
     if (!is_used) continue;
     return fail(Errc::InvalidState,
                 text("this task does not allow `{}`; reach the goal in another way", what));

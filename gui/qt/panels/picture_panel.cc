@@ -346,8 +346,8 @@ void PicturePanel::paintEvent(QPaintEvent*) {
 
 // Whether the picture itself highlights the selection, as mouse users need. The focus frame is for keyboard users.
 bool PicturePanel::is_marked_as_chosen() const {
-  if (!came_by_key_ && picture_.items[static_cast<std::size_t>(focused_)].name.find(
-                           scene::kRelatedSuffix) != std::string::npos)
+  if (!came_by_key_ &&
+      picture_.items[static_cast<std::size_t>(focused_)].name.contains(scene::kRelatedSuffix))
     return true;
   const Ref::Kind kind = focus_.ref.kind;
   return is_cluster_ && !came_by_key_ &&

@@ -93,10 +93,11 @@ QStringList InputQueue::labels() const {
 void InputQueue::cancel() {
   const QStringList canceled = labels();
   std::erase_if(waiting_, [](const Input& one) { return !one.label.isEmpty(); });
-  for (const QString& label : canceled)
+  for (const QString& label : canceled) {
     submit({}, [this, label] {
       session_->transcript().note("Canceled before it ran: " + label.toStdString());
     });
+  }
   Q_EMIT session_->input_changed();
 }
 

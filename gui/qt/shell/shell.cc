@@ -54,6 +54,19 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   follow_program();
 }
 
+void WindowShell::connect_headline() {
+  connect(headline_, &Headline::source_requested, this, [this] {
+    const std::size_t step = session_->narrator().headline_source_step();
+    if (step != session_->position()) session_->jump(step);
+    if (covered_plan_ && cover_.answer.empty() && has_place_for(u"source"_s)) return;
+    Q_EMIT source_requested();
+    if (session_->explainer().headline_link() == nullptr) act_in_source(u"home"_s);
+  });
+  connect(headline_, &Headline::why_requested, this,
+          [this] { why_->isVisible() ? toggle_why() : ask_why(u"why headline"_s); });
+  connect(headline_, &Headline::outcomes_requested, this, &WindowShell::toggle_outcomes);
+}
+
 void WindowShell::connect_parts() {
   new RefreshCoalescer(
       this, session_,
@@ -86,16 +99,7 @@ void WindowShell::connect_parts() {
     if (!covered_plan_) rearranged_.insert(layout_);
     follow_closed_panels();
   });
-  connect(headline_, &Headline::source_requested, this, [this] {
-    const std::size_t step = session_->narrator().headline_source_step();
-    if (step != session_->position()) session_->jump(step);
-    if (covered_plan_ && cover_.answer.empty() && has_place_for(u"source"_s)) return;
-    Q_EMIT source_requested();
-    if (session_->explainer().headline_link() == nullptr) act_in_source(u"home"_s);
-  });
-  connect(headline_, &Headline::why_requested, this,
-          [this] { why_->isVisible() ? toggle_why() : ask_why(u"why headline"_s); });
-  connect(headline_, &Headline::outcomes_requested, this, &WindowShell::toggle_outcomes);
+  connect_headline();
   connect(timeline_, &TimelineBar::comparison_requested, this, &WindowShell::compare_with);
   for (const auto signal : {&Session::explanation_changed, &Session::history_changed})
     connect(session_, signal, this, &WindowShell::follow_explainer);

@@ -113,6 +113,7 @@ class WindowShell : public QWidget {
  private:
   // -- shell.cc
   void connect_parts();
+  void connect_headline();
   void fit_bars();
   void keep_focus_of_why();
   std::vector<QWidget*> focus_ring() const;

@@ -126,9 +126,10 @@ bool KeyRouter::on_key(const QKeyEvent& key) {
   if (blank_->isVisible()) return blank_->hide(), true;
   if (start_command(key)) return true;
   // The search box handles Escape itself.
-  if (is_typing())
+  if (is_typing()) {
     return key.key() == Qt::Key_Escape && !pages_->tools().search()->line()->hasFocus() &&
            on_escape();
+  }
   return modifiers_of(key) == Qt::NoModifier &&
          on_plain_key(key.key() == Qt::Key_Enter ? Qt::Key_Return : key.key());
 }

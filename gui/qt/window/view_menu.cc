@@ -57,9 +57,10 @@ void add_navigation_commands(MainWindow& window, const MenuPart& view) {
     window.tools().search()->begin();
   });
   const auto look_again = [&window](int by) {
-    if (!window.session().look_again(by))
+    if (!window.session().look_again(by)) {
       window.notices().show_notice(
           {.message = phrase("There is no other selection to return to.")});
+    }
   };
   view.add("Previous selection", {u"Alt+Left"_s}, [&window, look_again] {
     if (!window.shell().return_in_source()) look_again(-1);

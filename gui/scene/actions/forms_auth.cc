@@ -165,7 +165,7 @@ void auth_fields(const FormContext& context, Form& form) {
 
 AccessGrant grant_in(FormReader& read) {
   for (const char* name : {"user", "password", "role"}) read.required_word(name);
-  if (read.raw("user").find(':') != std::string::npos) {
+  if (read.raw("user").contains(':')) {
     read.reject("user", "enter a name without a colon");
   }
   const std::string permission = read.one("permission");

@@ -209,7 +209,7 @@ std::string request_flags(FormReader& read) {
   std::string out = member.empty() ? "" : " --endpoints=" + member;
   const std::string user = read.one("login");
   if (user.empty()) return out;
-  if (user.find(':') != std::string::npos) {
+  if (user.contains(':')) {
     read.reject("login", "etcdctl cannot log in as a user whose name contains a colon");
   }
   return out + " --user=" + script::argument_word(user + ":" + read.raw("login-password"));

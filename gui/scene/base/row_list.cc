@@ -1,8 +1,8 @@
 #include "gui/scene/base/row_list.h"
 
 #include <algorithm>
-#include <numeric>
 
+#include "base/containers/counting.h"
 #include "base/text.h"
 #include "gui/scene/base/word_wrap.h"
 
@@ -78,8 +78,7 @@ std::size_t RowList::fold_earlier(const std::string& fold, std::size_t count, st
 
 // Narrow columns keep their width, and the wide ones share the rest equally.
 void RowList::fit_columns(ListTable& table) const {
-  std::vector<std::size_t> order(table.widths.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::vector<std::size_t> order = counting(table.widths.size());
   std::ranges::stable_sort(order, {}, [&](std::size_t column) { return table.widths[column]; });
   double rest = canvas_.width() - canvas_.px(18);
   for (std::size_t i = 0; i < order.size(); ++i) {

@@ -59,7 +59,7 @@ std::vector<std::string> split_words(std::string_view text) {
 }
 
 bool holds(std::string_view text, std::string_view query) {
-  return in_small_letters(text).find(in_small_letters(query)) != std::string::npos;
+  return in_small_letters(text).contains(in_small_letters(query));
 }
 
 }  // namespace orrery::scene

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
-#include <numeric>
 
+#include "base/containers/counting.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
@@ -360,8 +360,7 @@ class TreePainter {
 
   bool fits_whole(const Rect& area, Size box) {
     if (size_of(root_) >= kCandidateNodes / 8) return false;
-    std::vector<std::size_t> all(size_of(root_));
-    std::iota(all.begin(), all.end(), nodes_[root_].first);
+    std::vector<std::size_t> all = counting(size_of(root_), nodes_[root_].first);
     std::ranges::stable_sort(all, {}, [&](std::size_t node) { return nodes_[node].place.depth; });
     lay_out(all, area, box, px(kWholeTreeGap));
     return layout_.boxes.size() == all.size();

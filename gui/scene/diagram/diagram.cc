@@ -377,7 +377,7 @@ bool mark_cells(Diagram& diagram, std::string_view text, DiagramCell::Tone tone)
   bool is_found = false;
   for (DiagramBand& band : diagram) {
     for (DiagramCell& cell : band.cells) {
-      if ((band.label + ": " + cell_text(cell)).find(text) == std::string::npos) continue;
+      if (!(band.label + ": " + cell_text(cell)).contains(text)) continue;
       cell.tone = tone;
       is_found = true;
     }

@@ -31,8 +31,7 @@ std::pair<std::size_t, Color> program_token(std::string_view rest, std::string_v
   }
   const auto length =
       static_cast<std::size_t>(std::ranges::find_if_not(rest, is_identifier_letter) - rest.begin());
-  const bool is_keyword =
-      length > 0 && kKeywords.find(text(" {} ", rest.substr(0, length))) != std::string_view::npos;
+  const bool is_keyword = length > 0 && kKeywords.contains(text(" {} ", rest.substr(0, length)));
   return {std::max<std::size_t>(length, 1), is_keyword ? Color::Accent : Color::Text};
 }
 

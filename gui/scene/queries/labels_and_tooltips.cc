@@ -140,7 +140,7 @@ std::string with_whole_key(std::string label, const rpc::Request& request) {
   const auto restore = [&](const std::string& brief, BytesView whole) {
     constexpr int kMaxBytes = 160;
     const std::size_t at = label.find(brief);
-    if (at != label.npos && brief.find("...") != brief.npos)
+    if (at != label.npos && brief.contains("..."))
       label.replace(at, brief.size(), bytes_text(whole, kMaxBytes));
   };
   const auto restore_key = [&](const auto* one) {

@@ -58,8 +58,7 @@ std::string divergence_before(const std::string& witness, const sim::World& worl
     if (!divergence_of(world, no).empty()) diverged.push_back(no);
   }
   // Of two members that disagree, either may be the damaged one.
-  if (diverged.size() != 1 || witness.find(text("n{}", diverged[0])) != std::string::npos)
-    return {};
+  if (diverged.size() != 1 || witness.contains(text("n{}", diverged[0]))) return {};
   return text("n{} has diverged: {}. Also, ", diverged[0], divergence_of(world, diverged[0]));
 }
 

@@ -121,7 +121,7 @@ Color outcome_color(trace::RequestOutcome outcome) {
 }
 
 std::string single_line(const std::string& text) {
-  std::string out = text.find("$2") == std::string::npos ? text : command_text(text);
+  std::string out = !text.contains("$2") ? text : command_text(text);
   std::ranges::replace_if(out, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
   return out;
 }

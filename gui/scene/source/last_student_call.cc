@@ -47,9 +47,9 @@ std::vector<FailureSubject> subjects_of_failure(std::string_view failure,
 
 bool has_failure_subject(const debugger::ShownValue& value, const FailureSubject& subject) {
   const std::string_view type = value.recorded->type;
-  const bool is_lease = type.find("LeaseId") != std::string_view::npos;
+  const bool is_lease = type.contains("LeaseId");
   if (value.text == subject.name && is_lease == (subject.kind == "lease")) return true;
-  if (type.find("WatcherKey") != std::string_view::npos && value.parts.size() == 2 &&
+  if (type.contains("WatcherKey") && value.parts.size() == 2 &&
       subject.name == text("s{}/{}", value.parts[0].text, value.parts[1].text))
     return true;
   return std::ranges::any_of(value.parts, [&](const debugger::ShownValue& part) {

@@ -84,7 +84,7 @@ class VariableRows {
 
   bool mentions(const std::string& path) const {
     return std::ranges::any_of(code_, [&](std::string_view line) {
-      return line.find(path) != std::string_view::npos &&
+      return line.contains(path) &&
              std::ranges::count(split_fields(line, " !&*()[]{},;+"), path) > 0;
     });
   }

@@ -57,10 +57,8 @@ HistoryLayout plan_history(const linearizability::History& history,
 }
 
 bool looks_like_history(std::string_view bytes) {
-  if (bytes.find('\0') != std::string_view::npos) return false;
-  const auto has = [&](std::string_view word) {
-    return bytes.find(word) != std::string_view::npos;
-  };
+  if (bytes.contains('\0')) return false;
+  const auto has = [&](std::string_view word) { return bytes.contains(word); };
   if (has("\"Call\"") && has("\"Return\"")) return true;  // porcupine's
   if (!has(":invoke") && !has("\"invoke\"")) return false;
   return has("jepsen") || has(":process") || has("\"process\"") || has(":f ") || has("\t:invoke\t");

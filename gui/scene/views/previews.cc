@@ -44,9 +44,8 @@ void draw_scaled(Picture& out, const Picture& picture, const Rect& area,
 }
 
 bool has_touched_item(const Picture& picture) {
-  return std::ranges::any_of(picture.items, [](const Item& one) {
-    return one.name.find(kTouchedSuffix) != std::string::npos;
-  });
+  return std::ranges::any_of(picture.items,
+                             [](const Item& one) { return one.name.contains(kTouchedSuffix); });
 }
 
 std::string preview_name(const ViewPreview& preview) {

@@ -1,9 +1,9 @@
 #include "gui/scene/views/what_happened.h"
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
+#include "base/containers/counting.h"
 #include "base/text.h"
 
 namespace orrery::scene {
@@ -40,8 +40,7 @@ std::vector<std::size_t> distances_to_differences(const std::vector<ComparedRow>
 
 // Every row that differs, and then as many equal ones as fit: faults first, and those near a difference.
 std::vector<std::size_t> unfolded_rows(const std::vector<ComparedRow>& rows, std::size_t room) {
-  std::vector<std::size_t> out(rows.size());
-  std::iota(out.begin(), out.end(), 0);
+  std::vector<std::size_t> out = counting(rows.size());
   if (rows.size() <= room) return out;
   const std::vector<std::size_t> distances = distances_to_differences(rows);
   std::ranges::stable_sort(out, {}, [&](std::size_t i) {

@@ -124,7 +124,7 @@ Result<std::vector<BookBlock>> read_chapter(std::string_view file) {
 
 std::string_view section_about(std::string_view source_path) {
   for (const auto& [part, section] : kSectionsOfFiles) {
-    if (source_path.find(part) != std::string_view::npos) return section;
+    if (source_path.contains(part)) return section;
   }
   return {};
 }

@@ -290,7 +290,7 @@ Result<void> Figure::perform(const FigureLine& line, std::size_t side) {
     return {};
   if (line.kind == Shows) return require_shown(line.source, side);
   if (line.kind == Prints) {
-    if (on_one_line(target.printed()).find(argument) != std::string::npos) return {};
+    if (on_one_line(target.printed()).contains(argument)) return {};
     return not_found_in(line.source, "what the block printed", target.printed());
   }
   return target.execute(line.source);
@@ -301,7 +301,7 @@ Result<void> Figure::require_shown(const script::SourceLine& label, std::size_t 
   for (std::size_t pane = 0; pane < pane_count(); ++pane) {
     if (side_of(pane) == side) shown += readable_text(still_picture(pane)) + "\n";
   }
-  if (shown.find(trimmed(label.text)) != std::string::npos) return {};
+  if (shown.contains(trimmed(label.text))) return {};
   return not_found_in(label, "the picture", shown);
 }
 

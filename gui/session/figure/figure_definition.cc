@@ -137,7 +137,7 @@ class FigureParser {
  private:
   static Result<void> check_captions(const FigureBlock& block) {
     for (const FigureCaption& caption : block.captions) {
-      if (caption.assertions.empty() && caption.source.text.find('{') == std::string::npos) {
+      if (caption.assertions.empty() && !caption.source.text.contains('{')) {
         return malformed(caption.source,
                          "this caption needs `expect`, `shows` or `prints` below it");
       }

@@ -41,7 +41,7 @@ Result<std::vector<debugger::SourceSite>> sites_of_request(const ListingRequest&
     for (unsigned line = function.first_line; line <= function.last_line; ++line) {
       const std::string_view code = file.line(line).substr(0, file.line(line).find("//"));
       const auto site = file.site_at(line);
-      if (site && code.find(request.text) != std::string_view::npos) out.push_back(*site);
+      if (site && code.contains(request.text)) out.push_back(*site);
       if (request.text.empty()) break;
     }
   }
@@ -212,7 +212,7 @@ class ListingCutter {
   Result<void> fill_notes(const script::SourceLine& line) {
     for (auto& [at, note] : chosen_) {
       const std::vector<debugger::StopIndex> stops = stops_of(all_[at]);
-      if (stops.empty() && note.find('{') != std::string::npos) note.clear();
+      if (stops.empty() && note.contains('{')) note.clear();
       const auto filled = filled_note(note, debugger_, stops);
       if (!filled) {
         return script::fail_at({line.file, line.number, 1}, filled.error().detail,
@@ -281,12 +281,10 @@ std::vector<debugger::SourcePlace> lines_of_bug(std::string_view bug, std::strin
   std::vector<debugger::SourcePlace> out;
   for (const debugger::EmbeddedSource& source : debugger::embedded_sources()) {
     const std::string_view path = source.path;
-    if (path.find("/compat/") != std::string_view::npos ||
-        std::string_view(source.text).find(test) == std::string_view::npos)
-      continue;
+    if (path.contains("/compat/") || !std::string_view(source.text).contains(test)) continue;
     const debugger::SourceFile* file = debugger::source_file(path);
     for (unsigned line = 1; line <= file->lines().size(); ++line) {
-      if (file->line(line).find(test) == std::string_view::npos) continue;
+      if (!file->line(line).contains(test)) continue;
       const debugger::SourceFunction* around = file->function_at(line);
       if (around != nullptr && around->name.ends_with(function)) out.push_back({file, line});
     }

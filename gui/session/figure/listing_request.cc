@@ -19,7 +19,7 @@ std::string_view take_clause(std::string_view& line, std::string_view separator)
 
 std::size_t statement_with(const plain_code::Statements& all, std::size_t from,
                            std::string_view code) {
-  while (from < all.size() && all[from].code.find(code) == std::string::npos) ++from;
+  while (from < all.size() && !all[from].code.contains(code)) ++from;
   return from;
 }
 
@@ -31,7 +31,7 @@ Result<ListingRequest> parse_listing_request(std::string_view line) {
   out.text = take_clause(line, " at ");
   const std::vector<std::string_view> words = split_fields(line);
   for (std::size_t i = 0; i < words.size(); ++i) {
-    if (i == 0 && words[i].find('.') != std::string_view::npos) {
+    if (i == 0 && words[i].contains('.')) {
       out.file = words[i];
     } else if (words[i] == "on" && i + 1 < words.size() && words[i + 1].starts_with('n')) {
       out.member = leading_number<std::uint32_t>(words[++i].substr(1));

@@ -34,7 +34,7 @@ void add_values_at(debugger::LineDebugger& debugger, debugger::StopIndex stop, N
 
 Result<std::string> filled_note(std::string_view note, debugger::LineDebugger& debugger,
                                 std::span<const debugger::StopIndex> stops) {
-  if (note.find('{') == std::string_view::npos) return std::string(note);
+  if (!note.contains('{')) return std::string(note);
   NoteValues values;
   for (const debugger::StopIndex stop : stops) add_values_at(debugger, stop, values);
   std::string out;

@@ -25,8 +25,7 @@ bool is_host_and_port(std::string_view address) {
 bool is_address_without_path(std::string_view rest) {
   if (!rest.starts_with("://")) return false;
   rest = rest.substr(0, rest.find_first_of("?#")).substr(3);
-  return rest.find('/') == std::string_view::npos &&
-         is_host_and_port(rest.substr(rest.rfind('@') + 1));
+  return !rest.contains('/') && is_host_and_port(rest.substr(rest.rfind('@') + 1));
 }
 
 }  // namespace

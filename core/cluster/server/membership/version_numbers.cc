@@ -35,7 +35,7 @@ bool remove_suffix(std::string_view& version, char sign) {
            (c >= 'A' && c <= 'Z');
   };
   return std::ranges::all_of(suffix, is_allowed) && !suffix.starts_with('.') &&
-         !suffix.ends_with('.') && suffix.find("..") == std::string_view::npos;
+         !suffix.ends_with('.') && !suffix.contains("..");
 }
 
 // from: github.com/coreos/go-semver (Version.Set)

@@ -24,7 +24,7 @@ std::string_view without_context(std::string_view name) {
 }  // namespace
 
 bool is_tested_in(const GuardRecord& condition, std::string_view function) {
-  return !condition.rule && condition.function.find(text("{}(", function)) != std::string::npos;
+  return !condition.rule && condition.function.contains(text("{}(", function));
 }
 
 std::optional<server::LaneKind> lock_owner(const GuardRecord& condition) {

@@ -61,9 +61,7 @@ class EvidenceCollector {
   }
 
  private:
-  bool says(std::string_view words) const {
-    return row_.text.find(words) != std::string_view::npos;
-  }
+  bool says(std::string_view words) const { return row_.text.contains(words); }
 
   // Empty unless the text has the placeholder.
   std::string word(std::string_view placeholder) const {
@@ -151,7 +149,7 @@ class EvidenceCollector {
   }
 
   void offer_key(const Blob& key) {
-    if (what_.find(shown_key(key)) != std::string::npos) add_key(key);
+    if (what_.contains(shown_key(key))) add_key(key);
   }
 
   void offer_revision(std::int64_t revision) {

@@ -71,8 +71,8 @@ class NameReader {
     if (is_among(kEventTypes, word(-1))) return true;
     const bool is_word = std::ranges::all_of(word(0), [](char c) { return c >= 'a' && c <= 'z'; });
     const bool has_cue = word(1) == "=" || is_among(kWordsBeforeKeys, word(-1));
-    const bool is_plain = word(0).find('/') != std::string_view::npos ||
-                          (!is_word && !party_number('n') && !whole_number(word(0)));
+    const bool is_plain =
+        word(0).contains('/') || (!is_word && !party_number('n') && !whole_number(word(0)));
     return (has_cue || is_plain) && is_stored_key(world_, word(0));
   }
 
@@ -141,7 +141,7 @@ class NameReader {
 void add_named_in(std::string_view sentence, const sim::World& world, Evidence& evidence) {
   NameReader(sentence, world, evidence).read();
   const auto add_if_named = [&](std::string_view name, NamedKind value) {
-    if (sentence.find(name) != std::string_view::npos) evidence.add({.kind = value});
+    if (sentence.contains(name)) evidence.add({.kind = value});
   };
   for (const auto& [code, value] : kValuesBehindErrors)
     add_if_named(describe_error(fail(code).error()), value);

@@ -363,7 +363,7 @@ bool is_timeout_error(Errc code) {
 // A sentence before a space, if the call ended at a deadline that the user chose.
 std::string deadline_text(const TracedRequest& request, const client::Call* call) {
   if (call == nullptr || !call->returned || *call->returned < call->deadline ||
-      call->line.find(" --command-timeout") == std::string::npos)
+      !call->line.contains(" --command-timeout"))
     return {};
   return text("c{} gave up at its own deadline of {}. ", request.client,
               narration::time_text(Nanos(call->deadline - call->invoked)));

@@ -106,9 +106,10 @@ std::string as_sentence(std::string clause) {
   return clause.ends_with('.') || clause.ends_with('?') ? clause : clause + ".";
 }
 
-Inquiry::Inquiry(const sim::Timeline& timeline, WhyTopic topic,
-                 const ProgressCallback& progress_callback)
-    : RunPast(timeline), progress_callback_(progress_callback), position_(timeline.position()) {
+Inquiry::Inquiry(const sim::Timeline& timeline, WhyTopic topic, ProgressCallback progress_callback)
+    : RunPast(timeline),
+      progress_callback_(std::move(progress_callback)),
+      position_(timeline.position()) {
   question_.topic = std::move(topic);
 }
 

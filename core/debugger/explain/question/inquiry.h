@@ -27,8 +27,7 @@ struct LinkView {
 
 class Inquiry : public trace::RunPast {
  public:
-  Inquiry(const sim::Timeline& timeline, WhyTopic topic,
-          const ProgressCallback& progress_callback = {});
+  Inquiry(const sim::Timeline& timeline, WhyTopic topic, ProgressCallback progress_callback = {});
 
   // A long walk through the run asks this, and gives up if so. The answer is then thrown away.
   bool is_canceled() const { return !progress_callback_.lasts(0, 0); }

@@ -388,10 +388,8 @@ std::string absent_error(std::string words, const Askables& all, const sim::Worl
   for (auto code = Errc::EmptyKey; code != Errc::Unavailable;
        code = static_cast<Errc>(static_cast<int>(code) + 1)) {
     const std::string message = narration::describe_error(fail(code).error());
-    const auto has_it = [&](std::string_view error) {
-      return error.find(message) != std::string_view::npos;
-    };
-    if (message.find(' ') == std::string::npos || !has_it(words)) continue;
+    const auto has_it = [&](std::string_view error) { return error.contains(message); };
+    if (!message.contains(' ') || !has_it(words)) continue;
     const bool is_reported =
         std::ranges::any_of(all, has_it, &Askable::error) ||
         last_call(world, [&](const client::Call& call) {

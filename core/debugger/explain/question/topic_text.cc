@@ -322,9 +322,7 @@ void take_ending(Words& words, TopicForm& form) {
     form.key = words.back();
     words = words.first(words.size() - 2);
   }
-  if (words.empty() || usage.find("MEMBER") == std::string_view::npos ||
-      !names_member(words.back()))
-    return;
+  if (words.empty() || !usage.contains("MEMBER") || !names_member(words.back())) return;
   if (marker != "on" && form.noun->thing == Thing::Key) return;
   form.member = words.back();
   words = words.first(words.size() - (marker == "on" ? 2 : 1));
@@ -532,9 +530,8 @@ bool is_topic(const sim::Timeline& timeline, std::string_view words) {
   if (all->empty() || (all->size() == 1 && whole_number(all->front()))) return true;
   const TopicForm form = form_of(timeline, *all);
   if (form.noun == nullptr) return false;
-  const bool is_quoted =
-      words.find(form.name + "\"") != std::string_view::npos || words.ends_with(form.name + "'");
-  if (form.is_malformed && form.rest.find(' ') != std::string::npos) return false;
+  const bool is_quoted = words.contains(form.name + "\"") || words.ends_with(form.name + "'");
+  if (form.is_malformed && form.rest.contains(' ')) return false;
   return is_quoted || !continues_sentence(timeline, form);
 }
 

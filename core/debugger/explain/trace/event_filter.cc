@@ -137,7 +137,7 @@ bool fits_pattern(std::string_view key, std::string_view pattern) {
 bool touches_key(const KeyRange& keys, std::string_view pattern) {
   if (fits_pattern(keys.key.view(), pattern)) return true;
   const BytesView end = keys.range_end.view();
-  if (end.empty() || pattern.find('*') != std::string_view::npos) return false;
+  if (end.empty() || pattern.contains('*')) return false;
   return keys.key.view() <= pattern && (end == BytesView("\0", 1) || pattern < end);
 }
 

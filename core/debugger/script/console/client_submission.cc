@@ -91,7 +91,7 @@ void name_announced_endpoints(Arguments& arguments, const sim::World& world) {
 
 std::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word) {
   const std::string what = text("there is no member {}", word);
-  if (word.find(':') == std::string_view::npos) return fail(Errc::InvalidArgument, what);
+  if (!word.contains(':')) return fail(Errc::InvalidArgument, what);
   std::vector<std::string> known;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const std::vector<std::string> urls = announced_urls(world, no);

@@ -51,7 +51,7 @@ std::optional<std::string_view> separator_in(const Capture& argument) {
        {"--via", ","},
        {"--endpoints", ","}}};
   if (argument.name == "LINK") {
-    return argument.text.find("<->") == std::string::npos ? "->" : "<->";
+    return !argument.text.contains("<->") ? "->" : "<->";
   }
   for (const auto& [name, separator] : kSeparators) {
     if (argument.name == name) return separator;

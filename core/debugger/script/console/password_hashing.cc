@@ -167,7 +167,7 @@ Result<CommandBody> without_passwords(const CommandBody& body, const sim::World&
         });
     if (!fault) return fail(fault.error());
     const bool is_kept = world.config().version == server::Version::V3_4 &&
-                         out.arguments.text("TEXT").find("$2") == std::string::npos;
+                         !out.arguments.text("TEXT").contains("$2");
     if (!is_kept) out.arguments.set("TEXT", to_text(*fault));
     return CommandBody(std::move(out));
   }
@@ -232,7 +232,7 @@ std::string with_dotted_passwords(const std::string& line) {
 
 bool names_a_password(std::string_view line) {
   for (const std::string_view sign : {"--user", "user add", "user passwd", "--new-user-password"}) {
-    if (line.find(sign) != std::string_view::npos) return true;
+    if (line.contains(sign)) return true;
   }
   return false;
 }

@@ -52,8 +52,7 @@ const std::vector<server::CrashPoint>& real_failpoints() {
     std::vector<server::CrashPoint> out;
     for (const std::string& name : server::crash_point_names()) {
       const auto point = server::find_crash_point(name);
-      if (point && name.find('.') == std::string::npos && !point->is_after_phase)
-        out.push_back(*point);
+      if (point && !name.contains('.') && !point->is_after_phase) out.push_back(*point);
     }
     return out;
   }();
@@ -133,7 +132,7 @@ Result<StepEvent> parse_event(std::string_view word) {
     out.kind = StepEvent::Kind::Election;
   } else if (std::ranges::count(real_failpoints(), what, &server::CrashPoint::name) > 0) {
     out.kind = StepEvent::Kind::Failpoint;
-  } else if (!what.starts_with("Msg") && what.find('.') == std::string::npos && what != "request" &&
+  } else if (!what.starts_with("Msg") && !what.contains('.') && what != "request" &&
              what != "response" && what != "message" && what != "timer") {
     return fail(Errc::NotFound,
                 text("{} is no event; expected a stage of the request (n1:received, n1:synced, "
@@ -158,7 +157,7 @@ std::string describe(const StepEvent& event) {
     out = text("{} is at the failpoint {}", party, what);
   } else if (what == "timer") {
     out = text("{}'s timer is about to fire", party);
-  } else if (what.find('.') != std::string::npos) {
+  } else if (what.contains('.')) {
     out = text("{} is about to run {}", party, what);
   }
   return out + ordinal_time(event.occurrence);

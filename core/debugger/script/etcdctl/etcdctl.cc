@@ -179,7 +179,7 @@ Printed print_call(const client::Call& call, std::span<const server::PeerPlace> 
   if (asks_for<rpc::MaintenanceRequest, rpc::SnapshotRequest>(call)) {
     return {.out = text("Snapshot saved at {}\n", file_in(call.line))};
   }
-  if (has_expired(call.answer->response) && call.line.find(" --once") != std::string::npos) {
+  if (has_expired(call.answer->response) && call.line.contains(" --once")) {
     return failure(wire_text(Errc::LeaseNotFound), kBadConnection);
   }
   return formatted(call, as_printed(call), endpoint_text(call.via, places));

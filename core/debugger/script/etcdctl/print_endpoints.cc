@@ -205,8 +205,7 @@ std::vector<std::string> endpoint_names(const client::Call& call,
     const std::size_t i = out.size();
     if (member <= call.plan.client_urls.size()) {
       out.push_back(call.plan.client_urls[member - 1]);
-    } else if (call.style.as_etcdctl && i < typed.size() &&
-               typed[i].find(':') != std::string::npos) {
+    } else if (call.style.as_etcdctl && i < typed.size() && typed[i].contains(':')) {
       out.push_back(typed[i]);
     } else {
       out.push_back(endpoint_text(member, places));

@@ -42,8 +42,8 @@ std::optional<CarriedOutput> carried_output(const std::string& line) {
 // Plays the lines as `play` would, while it writes them.
 class ExpectationWriter {
  public:
-  ExpectationWriter(bool may_play, const ProgressCallback& progress)
-      : may_play_(may_play), progress_(progress) {}
+  ExpectationWriter(bool may_play, ProgressCallback progress)
+      : may_play_(may_play), progress_(std::move(progress)) {}
 
   Result<std::vector<std::string>> write(std::vector<std::string> lines) {
     run_.set_look_up([this] { return progress_.lasts(0, 0); });

@@ -57,7 +57,7 @@ std::string message_of(const Error& error) {
 }
 
 Result<UserLine> parse_line(const std::string& text) {
-  if (text.find('\n') == std::string::npos && trimmed(text).starts_with('#'))
+  if (!text.contains('\n') && trimmed(text).starts_with('#'))
     return UserLine{.text = std::string(trimmed(text)), .kind = UserLine::Kind::Comment};
   const auto command =
       script::refuse_shell_syntax(script::SourceLine{"line", 1, text}).and_then([&] {
@@ -70,7 +70,7 @@ Result<UserLine> parse_line(const std::string& text) {
                 "expected a request, a fault, a wait (run, settle, until), `expect`, `always`, "
                 "`mark`, `print` or a comment; a command that steps is no line of a scenario");
   }
-  const bool is_one_line = text.find('\n') == std::string::npos;
+  const bool is_one_line = !text.contains('\n');
   return UserLine{.text = is_one_line ? std::string(trimmed(text)) : script::to_text(command->body),
                   .kind = *kind};
 }

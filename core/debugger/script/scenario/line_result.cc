@@ -59,7 +59,7 @@ LineResult waiting_fault_result(const UserLine& line, const WitnessedRun& run) {
   if (!fault->error.empty()) return {.text = "could not strike: " + fault->error, .is_bad = true};
   const auto command = script::parse_command_text("", line.armed);
   const script::Arguments& arguments = get<script::PlainCommand>(command->body).arguments;
-  const bool names_leader = arguments.text("TEXT").find("leader") != std::string::npos;
+  const bool names_leader = arguments.text("TEXT").contains("leader");
   const std::string what = names_leader ? fault->line : "fires";
   if (!arguments.has("EVENT")) return {.text = text("{} after step {}", what, fault->at)};
   return {.text =

@@ -28,9 +28,7 @@ std::string first_text(const script::Outcome& outcome, script::Piece::Kind kind)
 // 0.
 std::uint32_t leader_named_in(const script::CommandBody& body, const sim::World& world) {
   const auto* plain = get_if<script::PlainCommand>(&body);
-  const auto names_leader = [](const script::Capture& one) {
-    return one.text.find("leader") != std::string::npos;
-  };
+  const auto names_leader = [](const script::Capture& one) { return one.text.contains("leader"); };
   if (plain == nullptr || std::ranges::none_of(plain->arguments.captures(), names_leader)) return 0;
   const script::PlainCommand resolved = script::resolved(*plain, world).value_or(*plain);
   const auto& typed = plain->arguments.captures();

@@ -108,9 +108,7 @@ Result<UserLines> lines_of_script(const script::Script& script) {
 }
 
 UserLines spelled_as_failing(const UserLine& line, UserLines stand_ins) {
-  const auto is_one_line = [](const UserLine& one) {
-    return one.text.find('\n') == std::string::npos;
-  };
+  const auto is_one_line = [](const UserLine& one) { return !one.text.contains('\n'); };
   const bool can_return = is_one_line(line) && std::ranges::all_of(stand_ins, is_one_line);
   for (UserLine& one : stand_ins) {
     if (can_return) one.text += kStandInSuffix;

@@ -1,8 +1,9 @@
 #include "sim/client/connections/connection.h"
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
+
+#include "base/containers/counting.h"
 
 namespace orrery::client {
 namespace {
@@ -154,8 +155,7 @@ Process process_for(const ClientContext& context, std::uint32_t via,
   process.endpoints = endpoints;
   if (endpoints.empty() && via != 0) process.endpoints = {via};
   if (process.endpoints.empty()) {
-    process.endpoints.resize(context.client.members);
-    std::iota(process.endpoints.begin(), process.endpoints.end(), 1U);
+    process.endpoints = counting(context.client.members, 1U);
   }
   process.avoids_silent_members = endpoints.size() > 1;
   process.pings = endpoints.size() > 1;

@@ -59,7 +59,7 @@ bool goes_on_disarming(Call& call, const CallAnswer& answer) {
 // Whether this is `user get --detail`, for which the client also gets each of the user's roles.
 bool asks_for_roles(const Call& call) {
   return get_if<rpc::AuthUserGetRequest>(get_if<rpc::AuthRequest>(&call.request)) != nullptr &&
-         call.line.find(" --detail") != std::string::npos;
+         call.line.contains(" --detail");
 }
 
 bool goes_on_getting_roles(Call& call, const CallAnswer& answer) {

@@ -1,8 +1,8 @@
 // The simple client's calls, with its failover and its retry rules.
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
+#include "base/containers/counting.h"
 #include "base/switches/changes.h"
 #include "sim/client/connections/retry.h"
 #include "sim/client/connections/unary_call.h"
@@ -38,8 +38,7 @@ std::vector<std::uint32_t> known_endpoints(const ClientContext& context, const C
                                            std::uint32_t members) {
   if (!call.endpoints.empty() || server::clients_try_each_member_once(context.settings().model()))
     return call.endpoints;
-  std::vector<std::uint32_t> all(members);
-  std::iota(all.begin(), all.end(), 1U);
+  std::vector<std::uint32_t> all = counting(members, 1U);
   return all;
 }
 

@@ -451,7 +451,7 @@ bool names_lab(std::span<const std::string> args) {
     if (!args[i].starts_with("-")) return true;
     const bool is_flag = args[i] == "--json" || args[i] == "--whole" || args[i] == "--force" ||
                          args[i] == "--allow-unconfined";
-    if (!is_flag && args[i].find('=') == std::string::npos) ++i;
+    if (!is_flag && !args[i].contains('=')) ++i;
   }
   return false;
 }

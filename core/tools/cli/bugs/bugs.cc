@@ -94,7 +94,7 @@ int one_script(const std::string& name, const std::string& script, bool json) {
   const std::string bytes = platform::read_file(script).value_or("");
   bool has_switch = false;
   for (const BugRow* row : server::bugs_by_card()) {
-    if (bytes.find(row->name) == std::string::npos) continue;
+    if (!bytes.contains(row->name)) continue;
     print_bug(*row, json);
     has_switch = true;
   }

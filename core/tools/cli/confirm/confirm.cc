@@ -179,7 +179,7 @@ void announce_replaced_releases(const real_etcd::ConfirmPlan& plan,
     const auto* start = get_if<real_etcd::real::StartMember>(&step.what);
     if (start == nullptr || commands.at(start->start).argv.front() != tested.path) continue;
     const std::string named = real_etcd::version_of(plan.starts.at(start->start));
-    if (named == tested.version || step.text.find(named) == std::string::npos) continue;
+    if (named == tested.version || !step.text.contains(named)) continue;
     err(text("orrery: line {} runs {}, the etcd under test; remove --exact=false to run {}\n",
              step.line, tested.version, named));
   }
@@ -286,7 +286,7 @@ int confirm_script(const ConfirmOptions& options) {
   const platform::Interrupt interrupt;
   const platform::TempDirectory scratch;
   if (scratch.folder().empty())
-    return stopped(platform::failed("create", "a temporary folder").value());
+    return stopped(platform::failed("create", "a temporary folder").error());
   const auto folder = options.report.empty() ? scratch.folder() : report_folder(options.report);
   if (!folder) return stopped(folder.error());
   auto all = series_of(options, *first, scratch.folder());

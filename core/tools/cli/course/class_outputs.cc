@@ -99,7 +99,7 @@ Result<course::Download> class_download(const GradeOptions& options,
   if (!download) return download;
   // A student's name that cannot be read would reach the gradebook, and match nobody in the roster.
   const auto has_escapes = [](const course::StudentSubmission& one) {
-    return one.owner.name.find('%') != std::string::npos;
+    return one.owner.name.contains('%');
   };
   if (download->has_escaped_names && std::ranges::any_of(download->students, has_escapes)) {
     return fail(Errc::InvalidArgument,

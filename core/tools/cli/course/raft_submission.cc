@@ -49,7 +49,7 @@ class LanguageRuntimes {
   void allow_command(const std::string& line) {
     const std::vector<std::string> argv = node_runner::split_command(line);
     // A program given with a path is the student's own, or is outside the student's control.
-    if (argv.empty() || argv.front().find('/') != std::string::npos) return;
+    if (argv.empty() || argv.front().contains('/')) return;
     const std::string found = platform::behind_shim(argv.front(), "/");
     if (!found.starts_with('/')) return;
     runnable_.push_back(installation_of(found));

@@ -158,8 +158,7 @@ std::optional<RealDebugger> debugger_for(const std::vector<std::string>& command
   if (name == "go") return RealDebugger::Delve;
   const std::string bytes = platform::read_file(command.front()).value_or("");
   if (!bytes.starts_with("\177ELF")) return std::nullopt;
-  return bytes.find("\377 Go buildinf:") != std::string::npos ? RealDebugger::Delve
-                                                              : RealDebugger::Gdb;
+  return bytes.contains("\377 Go buildinf:") ? RealDebugger::Delve : RealDebugger::Gdb;
 }
 
 std::string_view compile_advice(RealDebugger debugger) {

@@ -91,7 +91,7 @@ class Checker {
   }
 
   void mistake(const script::TextPlace& place, std::string_view what) {
-    report_.mistakes.push_back(script::fail_at(place, what).value().detail);
+    report_.mistakes.push_back(script::fail_at(place, what).error().detail);
   }
 
   // Labs in the format without hints were written before these rules, and still pass.
@@ -107,7 +107,7 @@ class Checker {
                      script::Interpreter& run) {
     const std::string untrue = untrue_in(shown, run);
     if (!untrue.empty())
-      findings_of_style().push_back(script::fail_at(place, untrue).value().detail);
+      findings_of_style().push_back(script::fail_at(place, untrue).error().detail);
   }
 
   void look_at_title(const script::TextPlace& place, const script::Ask& ask) {
@@ -117,7 +117,7 @@ class Checker {
     const std::string note =
         text(R"(the title "{}" gives away the answer: only the right choice has the word "{}")",
              title, word);
-    report_.notes.push_back(script::fail_at(place, note).value().detail);
+    report_.notes.push_back(script::fail_at(place, note).error().detail);
   }
 
   void look_at_scene(const LabScene& scene, script::Interpreter& run, Way& way) {
@@ -197,7 +197,7 @@ class Checker {
     if (has_second_solution || !part.task.needs_commands()) return;
     const std::string note = text(
         "part {}: no second solution was tried; add a `right` line with other commands", number);
-    report_.notes.push_back(script::fail_at(place_of(part), note).value().detail);
+    report_.notes.push_back(script::fail_at(place_of(part), note).error().detail);
   }
 
   std::string task_text() const {
@@ -216,7 +216,7 @@ class Checker {
     std::erase(findings, "");
     for (const std::string& finding : findings) {
       const std::string what = text("part {}: {}", course_.part() + 1, finding);
-      findings_of_style().push_back(script::fail_at(attempts.front().place, what).value().detail);
+      findings_of_style().push_back(script::fail_at(attempts.front().place, what).error().detail);
     }
   }
 
@@ -227,7 +227,7 @@ class Checker {
     if (!findings) return report_.mistakes.push_back(findings.error().detail);
     for (const std::string& one : *findings) {
       report_.notes.push_back(
-          script::fail_at(place, text("part {}: {}", part + 1, one)).value().detail);
+          script::fail_at(place, text("part {}: {}", part + 1, one)).error().detail);
     }
   }
 
@@ -262,7 +262,7 @@ class Checker {
     if (finding.empty()) return;
     std::vector<std::string>& to = findings_for(attempt.kind);
     to.push_back(
-        script::fail_at(attempt.place, text("part {}: {}", part + 1, finding)).value().detail);
+        script::fail_at(attempt.place, text("part {}: {}", part + 1, finding)).error().detail);
   }
 
   void look_at_text() {

@@ -26,8 +26,7 @@ bool promises_nothing_else(std::string_view sentence) {
   constexpr std::array kPromises{" nothing else ", " anything else ", " other key", " harmless ",
                                  " intact "};
   const std::string words = " " + joined(lower_case_words(sentence), " ") + " ";
-  return std::ranges::any_of(kPromises,
-                             [&](const char* one) { return words.find(one) != std::string::npos; });
+  return std::ranges::any_of(kPromises, [&](const char* one) { return words.contains(one); });
 }
 
 // What a watch has received is a list, which a goal compares as a whole.
@@ -106,7 +105,7 @@ std::vector<SideEffect> permission_effects(LabProgress& start) {
     goals += script::to_text(one.condition);
   std::vector<SideEffect> out;
   for (const auto& [name, user] : memory->auth.users()) {
-    if (goals.find(text_literal(name)) == std::string::npos) continue;
+    if (!goals.contains(text_literal(name))) continue;
     for (const std::string& role : user.roles) {
       if (const rpc::RoleRow* row = memory->auth.roles().find(role))
         add_role_effects(text_literal(name), text_literal(role), *row, out);

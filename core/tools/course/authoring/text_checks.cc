@@ -84,7 +84,7 @@ class TextChecker {
 
  private:
   void add(const std::string& what) {
-    findings_.push_back(script::fail_at(place_, what).value().detail);
+    findings_.push_back(script::fail_at(place_, what).error().detail);
   }
 
   void take_facts(const script::CommandBody& body) {
@@ -97,7 +97,7 @@ class TextChecker {
                !is_command(body, {"task", "hint", "right", "wrong", "reading", "points"})) {
       const std::string line = script::to_text(body);
       take_names(line);
-      if ((line + " ").find("cluster 1 ") != std::string::npos) backed_.insert("n1");
+      if ((line + " ").contains("cluster 1 ")) backed_.insert("n1");
     }
   }
 
@@ -130,9 +130,10 @@ class TextChecker {
     const script::Arguments* task = script::arguments_of(body, "task");
     if (task == nullptr) return;
     look_at_text(task->text("TEXT"), kMaxTaskWords);
-    if (part_.task.hints.size() != kHintsPerTask)
+    if (part_.task.hints.size() != kHintsPerTask) {
       add(text("expected {} hints for this task, found {}", kHintsPerTask,
                part_.task.hints.size()));
+    }
     if (part_.task.goals().size() > kMaxGoals) {
       add(text("expected at most {} goals for this task, found {}", kMaxGoals,
                part_.task.goals().size()));
@@ -194,7 +195,7 @@ std::vector<std::string> text_findings(const Part& part,
 }
 
 std::string untrue_in(const std::string& shown, script::Interpreter& run) {
-  if (without_spans(shown, '`', '`').find('{') != std::string::npos) {
+  if (without_spans(shown, '`', '`').contains('{')) {
     return text("a value in braces could not be filled in: {}", trimmed(shown));
   }
   const std::vector<std::string> words = prose_tokens(shown);

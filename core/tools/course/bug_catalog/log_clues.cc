@@ -59,7 +59,7 @@ bool has_phrase(std::string_view log, std::string_view phrase) {
   for (std::size_t at = log.find(head); at != std::string_view::npos; at = log.find(head, at + 1)) {
     if (gap == std::string_view::npos) return true;
     const std::string_view rest = log.substr(at + head.size(), kLongestMessage);
-    if (rest.find(phrase.substr(gap + kGap.size())) != std::string_view::npos) return true;
+    if (rest.contains(phrase.substr(gap + kGap.size()))) return true;
   }
   return false;
 }

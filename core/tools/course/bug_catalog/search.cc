@@ -166,8 +166,7 @@ std::vector<SearchHit> CatalogSearch::named_by(std::string_view word) const {
   const auto number = server::issue_number_in(word);
   std::vector<SearchHit> out;
   for (const CatalogEntry& entry : entries_) {
-    const bool has_id =
-        entry.row != nullptr && entry.script.find(text("/{}-", word)) != std::string::npos;
+    const bool has_id = entry.row != nullptr && entry.script.contains(text("/{}-", word));
     const bool has_number = number && entry.issue == text("#{}", *number);
     if (entry.name == word || has_id || has_number || std::ranges::count(rows, entry.row) > 0) {
       out.push_back({.entry = &entry});

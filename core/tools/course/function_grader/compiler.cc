@@ -87,7 +87,7 @@ std::size_t line_named(std::string_view line, std::string_view file) {
 // `file`: the student's.
 bool is_allowed(std::string_view path, std::string_view file) {
   const bool is_core = path.starts_with(platform::share_folder() + "/core/") &&
-                       path.ends_with(".h") && path.find("/../") == std::string_view::npos;
+                       path.ends_with(".h") && !path.contains("/../");
   return is_core || path == file;
 }
 
@@ -110,7 +110,7 @@ platform::SandboxPaths sandbox_paths_of(const Sources& sources, std::vector<std:
 
 std::string first_line_with_error(std::string_view report) {
   for (const std::string_view line : lines_in(report)) {
-    if (line.find("error: ") != std::string_view::npos) return std::string(line.substr(0, 200));
+    if (line.contains("error: ")) return std::string(line.substr(0, 200));
   }
   return "it timed out";
 }
@@ -126,8 +126,7 @@ std::string foreign_file_in(std::string_view line, std::string_view file, const 
     return std::string(line.substr(fatal + kFatal.size()));
   }
   const std::string_view path = line.substr(0, line.find(':'));
-  const bool is_path = path.starts_with('/') || (path.find('/') != std::string_view::npos &&
-                                                 path.find(' ') == std::string_view::npos);
+  const bool is_path = path.starts_with('/') || (path.contains('/') && !path.contains(' '));
   const auto holds = [&](const std::string& folder) { return path.starts_with(folder + "/"); };
   if (!is_path || is_allowed(path, file) || std::ranges::any_of(tools.folders(), holds)) return "";
   return std::string(path);
@@ -139,7 +138,7 @@ std::string foreign_file_in_report(std::string_view report, std::string_view fil
   for (const std::string_view line : lines_in(report)) {
     const std::size_t at = line.find(kNotThere);
     if (at != std::string_view::npos) return std::string(line.substr(at + kNotThere.size()));
-    if (line.find("error: ") != std::string_view::npos) return foreign_file_in(line, file, tools);
+    if (line.contains("error: ")) return foreign_file_in(line, file, tools);
   }
   return "";
 }
@@ -150,8 +149,8 @@ bool tool_says(std::string_view report, std::string_view sign, std::string_view 
   return std::ranges::any_of(lines_in(report), [&](std::string_view line) {
     const bool is_about_source = line.starts_with(' ') || line_named(line, name) != 0;
     // The compiler reports a failure to write its output at the file's last line.
-    const bool is_about_output = line.find(": fatal error: error ") != std::string_view::npos;
-    return (!is_about_source || is_about_output) && line.find(sign) != std::string_view::npos;
+    const bool is_about_output = line.contains(": fatal error: error ");
+    return (!is_about_source || is_about_output) && line.contains(sign);
   });
 }
 
@@ -253,7 +252,7 @@ bool lacks_function(std::string_view report, const std::string& name) {
 // The linker's complaint about a symbol in the student's file, or an empty string.
 std::string link_error_in(std::string_view report, const std::string& name) {
   for (const std::string_view line : lines_in(report)) {
-    if (line.find(name + ":") == std::string_view::npos || line.starts_with(' ')) continue;
+    if (!line.contains(name + ":") || line.starts_with(' ')) continue;
     for (const char* pattern : {"undefined reference", "multiple definition", "relocation"}) {
       const std::size_t at = line.find(pattern);
       if (at != std::string_view::npos) return std::string(line.substr(at, 200));
@@ -269,7 +268,7 @@ std::string toolchain_error_in(std::string_view report, const std::string& name)
   const auto lines = lines_in(report);
   const auto first_with = [&](std::string_view sign) {
     const auto has = [&](std::string_view line) {
-      return !line.starts_with(' ') && line.find(sign) != std::string_view::npos;
+      return !line.starts_with(' ') && line.contains(sign);
     };
     const auto found = std::ranges::find_if(lines, has);
     return found == lines.end() ? std::string() : std::string(found->substr(0, 300));

@@ -102,7 +102,7 @@ std::string rebuild_mismatch(KeyRecords records, IndexCheck mismatch_in) {
   const std::string rebuilt = listed_in(index).empty() ? "empty" : to_text(index);
   return text("Of one key, the backend has {}. Expected {}. The rebuilt index is {}{}.",
               narration::format_list(described), expected, rebuilt,
-              rebuilt.find("t]") == std::string::npos ? "" : " (t marks a tombstone)");
+              !rebuilt.contains("t]") ? "" : " (t marks a tombstone)");
 }
 
 // Tries the shortest runs of records first.

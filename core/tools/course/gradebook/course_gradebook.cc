@@ -16,7 +16,7 @@ namespace {
 
 // Platforms and students rename files, so the function's name decides.
 bool implements(const SubmittedFile& file, const function_grader::Task& task) {
-  return file.bytes.find(task.function) != std::string::npos || file.path.ends_with(task.file());
+  return file.bytes.contains(task.function) || file.path.ends_with(task.file());
 }
 
 std::string stray_function_notes(const std::vector<SubmittedFile>& functions) {

@@ -49,8 +49,7 @@ std::optional<std::string> take_cell(std::string_view& rest, char separator) {
   const std::string_view plain = rest.substr(0, rest.find_first_of(std::string{separator, '\n'}));
   rest.remove_prefix(plain.size());
   // A quote that is left open ends at the one that begins a later cell, and would swallow the rows between them.
-  if (!cell || (cell->find('\n') != std::string::npos && !trimmed(plain).empty()))
-    return std::nullopt;
+  if (!cell || (cell->contains('\n') && !trimmed(plain).empty())) return std::nullopt;
   *cell += plain;
   const std::vector<std::string_view> words = split_fields(*cell);
   return joined({words.begin(), words.end()}, " ");

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 #include <set>
 #include <utility>
 
+#include "base/containers/counting.h"
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -176,8 +176,7 @@ void FolderLayout::assign(const std::string& above, const Entry& folder,
     LayoutFile file = folder.files[i];
     std::string name = first_segment(file.path);
     // In a group's folder, "course.json" and "vote.cc" name nobody.
-    if (!above.empty() && file.path.find('/') == std::string::npos && personal_tokens(name).empty())
-      name.clear();
+    if (!above.empty() && !file.path.contains('/') && personal_tokens(name).empty()) name.clear();
     file.path.erase(0, std::min(file.path.find('/'), file.path.size() - 1) + 1);
     entries[name].files.push_back(std::move(file));
     entries[name].numbers.push_back(folder.numbers[i]);
@@ -198,8 +197,7 @@ void FolderLayout::assign(const std::string& above, const Entry& folder,
 }
 
 std::vector<Owner> FolderLayout::owners_of(const std::vector<LayoutFile>& files) const {
-  Entry all{.files = files, .numbers = std::vector<std::size_t>(files.size())};
-  std::iota(all.numbers.begin(), all.numbers.end(), 0);
+  Entry all{.files = files, .numbers = counting(files.size())};
   for (std::string common = common_folder(all.files); !common.empty();
        common = common_folder(all.files)) {
     for (LayoutFile& one : all.files) one.path.erase(0, common.size());

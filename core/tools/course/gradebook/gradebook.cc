@@ -13,12 +13,12 @@ namespace orrery::course {
 namespace {
 
 bool is_mail(const std::string& student) {
-  return student.find('@') != std::string::npos;
+  return student.contains('@');
 }
 
 // False if the student gave no number. The browser classroom then uses a name such as "Anna (3)".
 bool is_number(const std::string& student) {
-  return !student.empty() && !is_mail(student) && student.find(' ') == std::string::npos;
+  return !student.empty() && !is_mail(student) && !student.contains(' ');
 }
 
 std::size_t max_points(const std::vector<CohortRow>& rows) {

@@ -45,7 +45,7 @@ std::string all_typed(const CohortRow& row) {
 std::set<std::string> own_lines(const CohortRow& row, const std::string& lab) {
   std::set<std::string> out;
   for (std::string& line : plain_lines(all_typed(row))) {
-    const bool is_given = line.starts_with("answer ") || lab.find(line) != std::string::npos;
+    const bool is_given = line.starts_with("answer ") || lab.contains(line);
     if (!is_given) out.insert(std::move(line));
   }
   return out;

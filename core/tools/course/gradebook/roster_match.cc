@@ -71,7 +71,7 @@ struct RosterPerson {
   bool contradicts(const std::string& typed_id) const {
     const RosterIds& own = entry->owner.listed;
     if (is_all_digits(typed_id)) return is_all_digits(own.number);
-    return typed_id.find('@') != std::string::npos && !own.mail.empty() &&
+    return typed_id.contains('@') && !own.mail.empty() &&
            folded_id(local_part(typed_id)) != folded_id(local_part(own.mail));
   }
 

@@ -110,12 +110,11 @@ RosterColumns columns_headed(const CsvRow& row) {
 }
 
 bool looks_like_identifier(const std::string& cell) {
-  return cell.find_first_of("@0123456789") != std::string::npos &&
-         cell.find(' ') == std::string::npos;
+  return cell.find_first_of("@0123456789") != std::string::npos && !cell.contains(' ');
 }
 
 bool is_mail_address(const std::string& cell) {
-  return looks_like_identifier(cell) && cell.find('@') != std::string::npos;
+  return looks_like_identifier(cell) && cell.contains('@');
 }
 
 // Longer than a row's number or a score, and without the signs of a date or a phone number.
@@ -131,7 +130,7 @@ bool has_identifier_cell(const CsvRow& row) {
 // "24 students", "Source: registrar"
 bool looks_like_remark(const RosterEntry& entry) {
   const std::string& name = entry.owner.name;
-  return entry.identifiers.empty() && name.find(' ') != std::string::npos &&
+  return entry.identifiers.empty() && name.contains(' ') &&
          name.find_first_of(":#*0123456789") != std::string::npos;
 }
 
@@ -268,7 +267,7 @@ class RosterReader {
     const std::string bare_id = cell_under(RosterColumn::Id, entry.row);
     RosterIds out{.login = cell_under(RosterColumn::Login, entry.row)};
     for (const std::string& one : entry.identifiers) {
-      if (one.find('@') != std::string::npos) {
+      if (one.contains('@')) {
         if (out.mail.empty()) out.mail = one;
       } else if (out.number.empty() && one != bare_id && one != out.login) {
         out.number = one;
@@ -352,11 +351,11 @@ class RosterReader {
     auto& ids = out.identifiers;
     if (const auto own = std::ranges::find_if(ids, is_mail_address); own != ids.end())
       ids.erase(std::remove_if(own + 1, ids.end(), is_mail_address), ids.end());
-    const bool is_whole =
-        names.size() > 1 && std::ranges::all_of(rows_, [](const CsvRow& one) {
-          const auto first = std::ranges::find_if_not(one.cells, looks_like_identifier);
-          return first == one.cells.end() || first->find(' ') != std::string::npos;
-        });
+    const bool is_whole = names.size() > 1 && std::ranges::all_of(rows_, [](const CsvRow& one) {
+                            const auto first =
+                                std::ranges::find_if_not(one.cells, looks_like_identifier);
+                            return first == one.cells.end() || first->contains(' ');
+                          });
     names.resize(std::min<std::size_t>(names.size(), is_whole ? 1 : 2));
     out.owner.name = names.empty() ? out.identifiers.front() : joined(names, " ");
     out.names = std::move(names);

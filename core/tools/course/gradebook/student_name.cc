@@ -63,7 +63,7 @@ std::vector<std::string> words_of_name(std::string_view name, std::string_view u
   std::string plain;
   for (const char32_t letter : lower_case_letters(name)) {
     plain += without_accent(letter);
-    if (kUmlauts.find(letter) != std::u32string_view::npos) plain += umlaut;
+    if (kUmlauts.contains(letter)) plain += umlaut;
   }
   std::erase(plain, '\'');
   std::ranges::transform(plain, plain.begin(), lower_case);

@@ -36,7 +36,7 @@ constexpr int kMaxNesting = 6;                            // archives in each ot
 bool is_os_metadata(std::string_view path) {
   const std::string_view name = path.substr(path.rfind('/') + 1);
   return name.starts_with('.') || name == "Thumbs.db" || name == "desktop.ini" ||
-         path.starts_with("__MACOSX/") || path.find("/__MACOSX/") != std::string_view::npos;
+         path.starts_with("__MACOSX/") || path.contains("/__MACOSX/");
 }
 
 // These are ZIP files, but their contents are no submissions.
@@ -214,8 +214,7 @@ bool has_parts(const RecordText& record) {
 // Any script would parse as a record, so rely on the file's name or its headings.
 bool is_record(const SubmittedFile& file, const std::string& source) {
   if (is_one_of(ending_of(file.path), {"json", "crank", "record"})) return true;
-  if (source.find("\n# Part ") == std::string::npos && !source.starts_with("# Part ") &&
-      !source.starts_with('{')) {
+  if (!source.contains("\n# Part ") && !source.starts_with("# Part ") && !source.starts_with('{')) {
     return false;
   }
   const auto record = read_record(file.path, source);
@@ -294,8 +293,7 @@ void classify(Found& one, const std::string& function) {
 bool is_other_function(const SubmittedFile& file, const std::string& function) {
   bool is_other = false;
   for (const function_grader::Task& task : function_grader::all_tasks()) {
-    const bool is_it =
-        file.bytes.find(task.function) != std::string::npos || file.path.ends_with(task.file());
+    const bool is_it = file.bytes.contains(task.function) || file.path.ends_with(task.file());
     if (is_it && task.file() == function) return false;
     is_other = is_other || is_it;
   }
@@ -308,8 +306,8 @@ bool is_other_code(const Found& one, const ExpectedWork& expected,
   const SubmittedFile& file = one.file;
   const bool is_source = is_one_of(ending_of(file.path), {"cc", "cpp", "cxx"});
   if (!is_source && one.kind != WorkKind::Function) return false;
-  const bool is_node = programs.contains(platform::folder_of(file.path)) &&
-                       file.bytes.find("namespace orrery") == std::string::npos;
+  const bool is_node =
+      programs.contains(platform::folder_of(file.path)) && !file.bytes.contains("namespace orrery");
   return (is_node && !expected.has_program) || is_other_function(file, expected.function);
 }
 
@@ -423,7 +421,7 @@ void assemble_program(Owned& owned, Download& download) {
     if (one.source.empty() || platform::folder_of(one.own_path) != folder) continue;
     std::string name = &one == &*start ? "start" : own_name_of(one);
     const bool is_canvas = owned.owner.platform == Platform::Canvas;
-    if (is_canvas && program.file.bytes.find(name) == std::string::npos) {
+    if (is_canvas && !program.file.bytes.contains(name)) {
       name = without_upload_number(name);
     }
     const std::string copy = text("{}/{}", program.source, name);
@@ -504,7 +502,7 @@ void set_aside_other_labs(std::vector<Found>& found, const FolderLayout& layout,
       authors.insert(layout.name_in(one.file.path));
   }
   std::erase_if(found, [&](const Found& one) {
-    const bool is_loose = one.is_of_other_lab && one.file.path.find('/') == std::string::npos;
+    const bool is_loose = one.is_of_other_lab && !one.file.path.contains('/');
     if (!is_loose || !authors.contains(layout.name_in(one.file.path))) return false;
     download.unassigned.push_back(one.file.path + ": it belongs to another lab");
     return true;

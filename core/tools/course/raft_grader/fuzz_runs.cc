@@ -229,7 +229,7 @@ void play_random_schedule(const FuzzPlan& plan, Scenario& run) {
 }
 
 FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program,
-                    sim::ExternalNodeInterface programs, Timing timing) {
+                    const sim::ExternalNodeInterface& programs, Timing timing) {
   FuzzResult out;
   std::uint64_t storms = 0;
   for (std::uint64_t seed = 1; seed <= plan.runs && !out.failed; ++seed) {

@@ -47,6 +47,6 @@ struct FuzzResult {
 void play_random_schedule(const FuzzPlan& plan, Scenario& run);
 
 FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program,
-                    sim::ExternalNodeInterface programs, Timing timing);
+                    const sim::ExternalNodeInterface& programs, Timing timing);
 
 }  // namespace orrery::course::raft_grader

@@ -37,7 +37,7 @@ std::string duration_text(Duration time) {
 
 Scenario::Scenario(const sim::WorldConfig& config, sim::ExternalNodeInterface programs,
                    Timing timing, int attempt)
-    : cluster_(config, programs), timing_(timing), attempt_(attempt) {}
+    : cluster_(config, std::move(programs)), timing_(timing), attempt_(attempt) {}
 
 // -- the verdict
 

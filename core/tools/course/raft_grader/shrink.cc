@@ -55,7 +55,7 @@ sim::WorldConfig config_for(const std::string& program, std::uint32_t members, s
   return out;
 }
 
-TestCluster shrink_run(const TestCluster& failed, sim::ExternalNodeInterface programs) {
+TestCluster shrink_run(const TestCluster& failed, const sim::ExternalNodeInterface& programs) {
   TestCluster best = failed;
   Moves moves = moves_of(failed);
   std::size_t spent = 0;

@@ -16,6 +16,6 @@ sim::WorldConfig config_for(const std::string& program, std::uint32_t members, s
 
 // Returns the shortest run found that has the same kind of failure. `programs` runs the student's nodes in the replays.
 // requires: failed.found(), that is, the safety monitor has reported a failure
-TestCluster shrink_run(const TestCluster& failed, sim::ExternalNodeInterface programs);
+TestCluster shrink_run(const TestCluster& failed, const sim::ExternalNodeInterface& programs);
 
 }  // namespace orrery::course::raft_grader

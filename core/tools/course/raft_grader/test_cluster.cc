@@ -1,5 +1,7 @@
 #include "course/raft_grader/test_cluster.h"
 
+#include <utility>
+
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/client_submission.h"
@@ -29,7 +31,7 @@ bool can_break_linearizability(const sim::World& world, const sim::Action& actio
 }  // namespace
 
 TestCluster::TestCluster(const sim::WorldConfig& config, sim::ExternalNodeInterface programs)
-    : world_(config), programs_(programs) {
+    : world_(config), programs_(std::move(programs)) {
   process_program_replies();
 }
 

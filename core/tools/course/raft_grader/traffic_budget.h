@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 
 #include "sim/external_node_interface.h"
 
@@ -23,7 +24,7 @@ struct TrafficLimits {
 class TrafficBudget {
  public:
   explicit TrafficBudget(sim::ExternalNodeInterface programs, TrafficLimits limits = {})
-      : programs_(programs), limits_(limits) {}
+      : programs_(std::move(programs)), limits_(limits) {}
 
   // The same programs, except that a member over a limit fails with an explanation.
   // requires: this object outlives the result and does not move

@@ -99,7 +99,7 @@ std::string replaced(std::string_view text, std::string_view mark, const std::st
 // A one-word string is written without quotes.
 std::string unquoted(const script::Value& value) {
   const auto* word = get_if<std::string>(&value.held);
-  if (word != nullptr && !word->empty() && word->find(' ') == std::string::npos) return *word;
+  if (word != nullptr && !word->empty() && !word->contains(' ')) return *word;
   const auto* items = get_if<std::vector<script::Value>>(&value.held);
   if (items == nullptr) return script::to_text(value);
   std::vector<std::string> all;
@@ -148,13 +148,13 @@ class Teller {
     };
     std::string out(text);
     // Substitutes in reading order, so that a subject is "it" after its first mention.
-    const bool is_owner = out.find("{p}") != std::string::npos;
-    if (is_owner || out.find("{s}") != std::string::npos) {
+    const bool is_owner = out.contains("{p}");
+    if (is_owner || out.contains("{s}")) {
       const std::string whose = argument(0);
       out = replaced(out, "{s}", whose);
       out = replaced(out, "{p}", whose == "it" ? "its" : whose + "'s");
     }
-    if (out.find("{k}") != std::string::npos) out = replaced(out, "{k}", argument(1));
+    if (out.contains("{k}")) out = replaced(out, "{k}", argument(1));
     out = replaced(out, "{v}", value);
     const std::size_t gap = out.find("  ");  // left by an omitted argument
     return gap == std::string::npos ? out : out.erase(gap, 1);

@@ -47,7 +47,7 @@ std::size_t word_end(std::string_view line, std::size_t begin) {
   for (std::size_t i = begin; i < line.size(); ++i) {
     if (line[i] == '(') ++depth;
     if (line[i] == ')') --depth;
-    if (depth == 0 && kBlanks.find(line[i]) != std::string_view::npos) return i;
+    if (depth == 0 && kBlanks.contains(line[i])) return i;
   }
   return depth == 0 ? line.size() : std::string_view::npos;
 }

@@ -36,8 +36,7 @@ bool is_shim(std::string_view file) {
   const auto folders = split_fields(path, ":");
   const bool is_installed =
       file.starts_with('/') && std::ranges::find(folders, folder) != folders.end();
-  return is_installed && (file.find("/shims/") != std::string_view::npos ||
-                          file.find("/.cargo/bin/") != std::string_view::npos);
+  return is_installed && (file.contains("/shims/") || file.contains("/.cargo/bin/"));
 }
 
 // The interpreter is a trusted system program, and may be slow on a busy machine.
@@ -59,7 +58,7 @@ Result<Ended> ask_shim(const std::string& file, const Question& question,
 }  // namespace
 
 std::string in_path(const std::string& word) {
-  if (word.find('/') != std::string::npos) return word;
+  if (word.contains('/')) return word;
   const std::string path = variable("PATH");
   for (const std::string_view folder : split_fields(path, ":")) {
     const std::string file = text("{}/{}", folder, word);

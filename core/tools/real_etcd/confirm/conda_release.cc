@@ -35,8 +35,8 @@ std::string conda_client() {
 bool says_package_is_missing(std::string_view printed) {
   constexpr std::array<std::string_view, 3> kPhrases{"does not exist (perhaps", "nothing provides",
                                                      "not available from current channels"};
-  return std::ranges::any_of(
-      kPhrases, [&](std::string_view phrase) { return printed.find(phrase) != printed.npos; });
+  return std::ranges::any_of(kPhrases,
+                             [&](std::string_view phrase) { return printed.contains(phrase); });
 }
 
 std::string own_binary_advice(const std::string& release) {

@@ -55,7 +55,7 @@ std::vector<std::string> gofail_enable(const std::string& module_folder) {
   std::error_code error;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(module_folder, error)) {
     if (entry.path().extension() != ".go") continue;
-    if (platform::read_file(entry.path()).value_or("").find("// gofail:") != std::string::npos) {
+    if (platform::read_file(entry.path()).value_or("").contains("// gofail:")) {
       folders.insert(entry.path().parent_path());
     }
   }
@@ -175,7 +175,7 @@ Result<EtcdBinary> find_etcd(const std::string& name, const std::string& scratch
   Result<std::string> path = name;
   if (is_release_name(name)) {
     path = cached_release("etcd", name);
-  } else if (name.find('/') != std::string::npos) {
+  } else if (name.contains('/')) {
     path = std::filesystem::absolute(name).string();
   }
   if (!path) return fail(path.error());
@@ -201,7 +201,7 @@ Result<std::string> find_restore_tool(const EtcdBinary& etcd) {
     return cached_release(tool, "v" + etcd.version);
   }
   // An etcd from PATH has its etcdctl there too.
-  if (!has_etcdutl && etcd.path.find('/') == std::string::npos) return tool;
+  if (!has_etcdutl && !etcd.path.contains('/')) return tool;
   return fail(Errc::Unavailable,
               text("`snapshot restore` needs the program {}; put it in the same directory as {}",
                    tool, etcd.path));

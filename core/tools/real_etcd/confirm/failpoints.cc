@@ -109,7 +109,7 @@ std::filesystem::path file_to_edit(const std::string& module_folder, const Sourc
   }
   // 3.7 moved the decoding of an entry to the package apply.
   if (edit.name == "holdApplyTransaction" &&
-      platform::read_file(file).value_or("").find(edit.line) == std::string::npos) {
+      !platform::read_file(file).value_or("").contains(edit.line)) {
     file = text("{}/{}", module_folder, kApplyFileOf37);
   }
   return file;
@@ -121,7 +121,7 @@ Result<bool> apply_source_edit(const std::string& module_folder, const SourceEdi
   const std::string source = platform::read_file(file).value_or("");
   const std::string own =
       edit.is_failpoint ? text("gofail: var {} ", edit.name) : text("{}\"", edit.name);
-  if (source.find(own) != std::string::npos) return true;
+  if (source.contains(own)) return true;
   std::string edited;
   bool is_changed = false;
   std::string_view previous;

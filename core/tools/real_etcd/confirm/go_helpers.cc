@@ -100,11 +100,10 @@ std::string needed_part(std::string_view declaration, const std::string& code) {
   for (const std::string_view line : lines_in(declaration)) {
     if (line.starts_with(kMethod)) {
       const std::string_view rest = line.substr(kMethod.size());
-      if (code.find(text("c.{}(", rest.substr(0, rest.find('(')))) == std::string::npos) return "";
+      if (!code.contains(text("c.{}(", rest.substr(0, rest.find('('))))) return "";
     }
     const std::size_t mark = line.find(kIf);
-    if (mark != std::string_view::npos &&
-        code.find(line.substr(mark + kIf.size())) == std::string::npos) {
+    if (mark != std::string_view::npos && !code.contains(line.substr(mark + kIf.size()))) {
       if (out.empty()) return "";
       continue;
     }
@@ -149,7 +148,7 @@ std::string go_file_with(const std::string& test, const std::string& name) {
       current_year(), kLicenseNotice);
   for (const GoImport& one : kGoImports) {
     if (one.name.empty()) out += "\n";
-    if (!one.name.empty() && code.find(text("{}.", one.name)) != std::string::npos) {
+    if (!one.name.empty() && code.contains(text("{}.", one.name))) {
       out += text("\t{}\n", one.line);
     }
   }

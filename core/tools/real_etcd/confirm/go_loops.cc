@@ -55,7 +55,7 @@ std::string go_loop_of(const std::vector<std::string>& turns) {
   std::string body;
   for (const std::string_view line : lines_in(pattern))
     body += text("\t{}\n", go_line_in_loop(line));
-  if (body.find(kTurnMark) != std::string::npos) return unrolled;
+  if (body.contains(kTurnMark)) return unrolled;
   return text("\tfor i := 1; i <= {}; i++ {{\n{}\t}}\n", turns.size(), body);
 }
 

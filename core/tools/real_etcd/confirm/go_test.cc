@@ -52,8 +52,7 @@ std::string go_sleep(Nanos time) {
 std::string go_message(const std::string& message) {
   const bool is_plain =
       std::ranges::all_of(message, [](char one) { return one >= ' ' && one <= '~' && one != '`'; });
-  return is_plain && message.find('"') != std::string::npos ? text("`{}`", message)
-                                                            : quoted(message);
+  return is_plain && message.contains('"') ? text("`{}`", message) : quoted(message);
 }
 
 bool is_error_observation(const net::Lines& lines) {
@@ -128,7 +127,7 @@ class GoTestWriter {
   std::string evidence(const std::string& condition, std::string message) {
     evidence_.push_back(std::move(message));
     if (evidence_.size() == 1) return "hasBug := " + condition;
-    const bool has_or = condition.find(" || ") != std::string::npos;
+    const bool has_or = condition.contains(" || ");
     return text("hasBug = hasBug && {}", has_or ? text("({})", condition) : condition);
   }
 
@@ -231,7 +230,7 @@ class GoTestWriter {
       const auto* expect = get_if<real::Expect>(&later.what);
       if (expect == nullptr || !expect->is_last) continue;
       return std::ranges::any_of(plan_.checked, [&](const std::string& condition) {
-        return condition.find(text("c{}.error", client)) != std::string::npos;
+        return condition.contains(text("c{}.error", client));
       });
     }
     return false;

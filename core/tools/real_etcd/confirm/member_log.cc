@@ -40,8 +40,8 @@ std::string last_words_in(std::string_view log) {
 }
 
 bool is_start_up_problem(std::string_view last_words) {
-  return last_words.find("address already in use") != std::string_view::npos ||
-         last_words.starts_with("flag provided") || last_words.starts_with("invalid value ");
+  return last_words.contains("address already in use") || last_words.starts_with("flag provided") ||
+         last_words.starts_with("invalid value ");
 }
 
 std::size_t RealMemberLog::size() const {

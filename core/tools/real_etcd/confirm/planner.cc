@@ -115,7 +115,7 @@ Result<void> Planner::map_command() {
         "at POINT`");
   }
   // A point such as apply.change is a phase of the model, not a gofail failpoint.
-  if (name == "crash" && plain->arguments.text("POINT").find('.') == std::string::npos) {
+  if (name == "crash" && !plain->arguments.text("POINT").contains('.')) {
     return crash(plain->arguments);
   }
   if (performs_actions(name)) return map_actions();

@@ -154,9 +154,10 @@ Result<Value> RealTerms::operator()(std::string_view name,
   if (name == "status") return Value(members_.at(member)->status());
   if (is_file_term(name)) return file_term(name, *members_.at(member));
   if (script::is_of_history(name)) return real_history_term(name, *members_.at(member), arguments);
-  if (name == "cluster_version")
+  if (name == "cluster_version") {
     return members_.at(member)->cluster_version().transform(
         [](const auto& one) { return Value(one); });
+  }
   if (is_range_term(name)) return key_term(name, member, arguments);
   if (is_service_term(name)) return service_term(name, member, arguments);
   return member_term(name, member, arguments);
@@ -233,7 +234,7 @@ Result<Value> RealTerms::service_term(std::string_view name, std::uint32_t membe
   // Status lists the alarms as errors. The Alarm call would add a log entry and need a quorum.
   std::vector<std::string> alarms;
   for (const char* alarm : {"CORRUPT", "NOSPACE"}) {
-    if (joined(status->errors, " ").find(alarm) != std::string::npos) alarms.emplace_back(alarm);
+    if (joined(status->errors, " ").contains(alarm)) alarms.emplace_back(alarm);
   }
   return script::sorted_list(std::move(alarms));
 }

@@ -64,8 +64,7 @@ std::map<std::uint32_t, std::string> checked_requests(const ConfirmPlan& plan) {
     if (request == nullptr) continue;
     labels.erase(request->client);
     const std::string client = text("c{}", request->client);
-    if (checked.find(request->label) != std::string::npos ||
-        std::ranges::count(words, std::string_view(client)) > 0)
+    if (checked.contains(request->label) || std::ranges::count(words, std::string_view(client)) > 0)
       labels[request->client] = request->label;
   }
   return labels;

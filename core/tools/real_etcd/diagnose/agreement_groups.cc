@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <numeric>
 
+#include "base/containers/counting.h"
 #include "real_etcd/diagnose/differing_key_scan.h"
 
 namespace orrery::diagnose {
@@ -101,8 +101,7 @@ std::optional<DivergencePoint> parting_of(const DirectoryScan& a, const Director
 }
 
 AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members) {
-  Which order(members.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
+  Which order = counting(members.size());
   std::ranges::stable_sort(order, std::greater(),
                            [&](std::size_t i) { return committed(members[i]); });
   // Place the members that define a group first, because a lagging member may seem to match only the first group

@@ -1,9 +1,9 @@
 #include "real_etcd/diagnose/member_list.h"
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
+#include "base/containers/counting.h"
 #include "datadir/paths.h"
 #include "datadir/v2_store.h"
 #include "proto/codec.h"
@@ -142,8 +142,7 @@ bool has_forced_out(const DirectoryScan& by, NodeId member) {
 }
 
 Which everyone(std::span<const DirectoryScan> all) {
-  Which out(all.size());
-  std::iota(out.begin(), out.end(), std::size_t{0});
+  Which out = counting(all.size());
   return out;
 }
 

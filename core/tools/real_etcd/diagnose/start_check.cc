@@ -49,9 +49,8 @@ bool may_etcd_continue(const DirectoryScan& one, StartObstacle obstacle,
 
 StartCheck interpret_panic(const DirectoryScan& one, const server::MemberPanic& panic) {
   StartCheck out{.obstacle = StartObstacle::Other, .panic = panic.text};
-  const auto known = std::ranges::find_if(kKnownPanics, [&](const KnownPanic& row) {
-    return panic.text.find(row.words) != std::string::npos;
-  });
+  const auto known = std::ranges::find_if(
+      kKnownPanics, [&](const KnownPanic& row) { return panic.text.contains(row.words); });
   if (known != kKnownPanics.end()) {
     out.obstacle = known->obstacle;
     out.error = known->error;

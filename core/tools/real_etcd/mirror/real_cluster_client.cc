@@ -85,8 +85,7 @@ Result<Bytes> MirroredCluster::inspect(std::uint32_t via, const client::Login& r
   };
   Reply reply = attempt();
   const auto needs_login = [&] {
-    return reply.message.find("auth") != std::string::npos ||
-           reply.message.ends_with("user name is empty");
+    return reply.message.contains("auth") || reply.message.ends_with("user name is empty");
   };
   // Members may use different kinds of token. A login for each look would make the log grow while they are compared.
   std::string& accepted = accepted_root_tokens_[endpoint];

@@ -9,11 +9,10 @@ void GoRaftTally::add(const sim::World& world) {
     const server::ProgramState& program = *world.member(no).program();
     // Some Rafts save an empty record of their own there. The tester's snapshots hold a list that starts with nil.
     const std::string* snapshot = program.disk.find("snapshot");
-    add(GoRaftTally{
-        .has_applied = !program.applied.empty(),
-        .has_restarted = program.event_count > program.events.size(),
-        .has_snapshot = snapshot != nullptr && snapshot->find("[null,") != std::string::npos,
-        .reads = external_node::external_reads_of(program)});
+    add(GoRaftTally{.has_applied = !program.applied.empty(),
+                    .has_restarted = program.event_count > program.events.size(),
+                    .has_snapshot = snapshot != nullptr && snapshot->contains("[null,"),
+                    .reads = external_node::external_reads_of(program)});
   }
 }
 

@@ -20,7 +20,7 @@ namespace {
 constexpr Nanos kFullWait = seconds(10);
 
 bool is_failpoint_name(std::string_view point) {
-  return point.find('.') == std::string_view::npos;
+  return !point.contains('.');
 }
 
 // etcd's failpoints in the same phase, which `orrery confirm` can set in a real member.
@@ -67,7 +67,7 @@ std::vector<std::string> simpler_commands(const ScenarioLine& line) {
     out.insert(out.end(), {before(*keep), before(*keep) + " keep all"});
   constexpr std::array<std::string_view, 2> kNoCompares{"if", "then"};
   const auto branch = std::ranges::search(words, kNoCompares);
-  if (!branch.empty() && command.find(';') != std::string::npos) {
+  if (!branch.empty() && command.contains(';')) {
     out.push_back(command.substr(command.rfind(';') + 2) +
                   before(branch.front()).substr(words[0].size()));
     out.push_back(before(branch.back()) + " then" + command.substr(command.find(';') + 1));

@@ -1,10 +1,10 @@
 #include "search/fuzz/shrink.h"
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 #include <vector>
 
+#include "base/containers/counting.h"
 #include "search/fuzz/delta_debugging.h"
 #include "search/fuzz/line_placeholders.h"
 #include "search/fuzz/line_simplification.h"
@@ -28,7 +28,7 @@ constexpr std::size_t kMaxNamedMembers = 9;
 // leads now.
 class MemberRenaming {
  public:
-  MemberRenaming() : names_(kMaxNamedMembers + 1) { std::iota(names_.begin(), names_.end(), 0U); }
+  MemberRenaming() : names_(counting(kMaxNamedMembers + 1, 0U)) {}
 
   // Returns whether the leader differs.
   bool follow(const ScenarioLine& line, std::uint32_t leader) {

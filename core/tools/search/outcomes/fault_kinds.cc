@@ -115,7 +115,7 @@ Result<std::vector<FaultChoice>> parse_fault_families(std::string_view list) {
     }
     if (out.size() > known) continue;
     const auto one = parse_fault_choices(word);
-    if (!one && word.find('=') != std::string::npos) return one;
+    if (!one && word.contains('=')) return one;
     if (!one) {
       return fail(Errc::InvalidArgument,
                   text("expected all, some of {}, or single kinds such as crash=20s, found {}",

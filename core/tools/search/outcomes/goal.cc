@@ -54,7 +54,7 @@ bool is_same_error(const std::string& pasted, const std::string& error) {
   const std::size_t at = pasted.find(message);
   // "request timed out" is another error than "request timed out, possibly due to ...".
   const bool goes_on = at != std::string::npos && pasted.substr(at + message.size(), 2) == ", ";
-  return error.find(pasted) != std::string::npos || (at != std::string::npos && !goes_on);
+  return error.contains(pasted) || (at != std::string::npos && !goes_on);
 }
 
 }  // namespace

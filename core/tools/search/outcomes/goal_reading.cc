@@ -21,7 +21,7 @@ namespace {
 using script::MessageKind;
 
 bool has_part(std::string_view whole, std::string_view part) {
-  return whole.find(part) != std::string_view::npos;
+  return whole.contains(part);
 }
 
 // -- The text

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "search/outcomes/closing_verdict.h"
@@ -26,8 +27,8 @@ struct SearchLimits {
 class SearchRun {
  public:
   // The search must outlive it.
-  SearchRun(const FaultSearch& search, const SearchLimits& limits, const ProgressCallback& progress)
-      : search_(search), limits_(limits), progress_(progress), job_(limits.first_job) {}
+  SearchRun(const FaultSearch& search, const SearchLimits& limits, ProgressCallback progress)
+      : search_(search), limits_(limits), progress_(std::move(progress)), job_(limits.first_job) {}
 
   // -- The first part
   bool seeks_first_find() const { return list_.empty() && can_go_on(); }

@@ -117,7 +117,7 @@ void add_unmeasured_names(MetricsText& out, const server::Member& member) {
   const char line = server::to_text(version)[3];  // "v3.6": one digit will do for a while
   if (version >= server::Version::V3_6) add_known_peers(out, member);
   for (const NameRow& row : kNames) {
-    const bool is_known = row.lines.find(line) != std::string_view::npos;
+    const bool is_known = row.lines.contains(line);
     if (is_known && !out.has(row.name)) out.add_unmeasured(row.name, row.kind);
   }
   out.gauge("promhttp_metric_handler_requests_in_flight",

@@ -92,7 +92,7 @@ std::string unwritten(const Error& error) {
 // No client has received an acknowledgment for the data that could not be written.
 int end_unwritten(const EtcdLog& log, const std::string& why) {
   const std::string field = log_field("error", why);
-  if (why.find(".wal: ") != std::string::npos) {
+  if (why.contains(".wal: ")) {
     log.say(ZapLevel::Fatal, "etcdserver", "failed to save state and entries error: " + why,
             "failed to save Raft hard state and entries", field);
   } else {
@@ -108,7 +108,7 @@ int end_fatally(const EtcdLog& log, const Error& error) {
   if (error.detail.starts_with(kPanic)) say_panic(log, error.detail.substr(kPanic.size()));
   if (const std::string why = unwritten(error); !why.empty()) return end_unwritten(log, why);
   if (is_usage_error(error.code)) return platform::stopped(error);
-  if (error.code == Errc::Stopped && error.detail.find("removed") != std::string::npos) {
+  if (error.code == Errc::Stopped && error.detail.contains("removed")) {
     return end_removed(log, error);
   }
   log.say(ZapLevel::Fatal, "etcdmain", error.detail, "discovery failed",

@@ -78,7 +78,7 @@ class Registry {
     std::vector<Registered> out;
     for (const auto& kv : found->kvs) {
       const std::string member_urls(kv.value.view());
-      if (member_urls.find('=') == std::string::npos) continue;
+      if (!member_urls.contains('=')) continue;
       out.push_back({.key = std::string(kv.key.view()),
                      .member_urls = member_urls,
                      .since = kv.create_revision});

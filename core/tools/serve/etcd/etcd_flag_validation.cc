@@ -32,7 +32,7 @@ Result<void> check_binding(const std::string& urls) {
 // file is accepted.
 std::string fault_of_file(const EtcdUrl& url, Version version) {
   const std::string host = url.host.substr(0, url.host.find('/'));
-  if (version >= Version::V3_7 || host.find(':') != std::string::npos) return {};
+  if (version >= Version::V3_7 || host.contains(':')) return {};
   return host.empty() ? "missing port in address"
                       : text("address {}: missing port in address", host);
 }

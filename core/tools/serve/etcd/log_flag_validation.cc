@@ -41,7 +41,7 @@ std::string fault_of_json(const std::string& input) {
   constexpr std::string_view kBegins = "{[\"-0123456789tfn";
   const std::size_t begin = input.find_first_not_of(kBlank);
   if (begin == std::string::npos) return "unexpected end of JSON input";
-  if (kBegins.find(input[begin]) == std::string_view::npos) {
+  if (!kBegins.contains(input[begin])) {
     return text("invalid character '{}' looking for beginning of value", input[begin]);
   }
   try {

@@ -223,7 +223,7 @@ void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std:
     log.say(log.is_plain() ? ZapLevel::Info : ZapLevel::Warn, "etcdmain", plain, message, "");
   };
   const ZapLevel level = log.is_plain() ? ZapLevel::Error : ZapLevel::Warn;
-  if (why.find("found duplicate id") != std::string::npos) {
+  if (why.contains("found duplicate id")) {
     log.say(level, "etcdmain",
             text("member {} has previously registered with discovery service token ({}).",
                  quoted(options.name), token),
@@ -239,7 +239,7 @@ void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std:
     return advise("or use a new discovery token if the previous bootstrap failed.",
                   "or use a new discovery token if previous bootstrap failed");
   }
-  if (why.find("found duplicate name") != std::string::npos) {
+  if (why.contains("found duplicate name")) {
     log.say(
         level, "etcdmain",
         text("member with duplicated name has registered with discovery service token({}).", token),

@@ -126,9 +126,8 @@ std::optional<rpc::Response> promotion_in(const PeerAnswer& answer) {
 // Returns the error if the leader's refusal is final, so that the request must not be retried.
 std::optional<Error> refusal_in(const PeerAnswer& answer) {
   for (const Errc code : {Errc::LearnerNotReady, Errc::MemberNotLearner}) {
-    const bool says_so =
-        answer.body.find(wire_text(code)) != std::string::npos ||
-        (code == Errc::MemberNotLearner && answer.body.find(kNoLearner) != std::string::npos);
+    const bool says_so = answer.body.contains(wire_text(code)) ||
+                         (code == Errc::MemberNotLearner && answer.body.contains(kNoLearner));
     if (answer.status == 412 && says_so) return fail(code).error();
   }
   if (answer.status == 404) return fail(Errc::MemberNotFound).error();

@@ -41,8 +41,7 @@ bool wants_http2_alone(int descriptor) {
   std::array<char, 4'096> buffer{};
   const ssize_t size = ::recv(descriptor, buffer.data(), buffer.size(), MSG_PEEK | MSG_DONTWAIT);
   const std::string_view hello(buffer.data(), size < 0 ? 0 : static_cast<std::size_t>(size));
-  return hello.find("\x02h2") != std::string_view::npos &&
-         hello.find("\x08http/1.1") == std::string_view::npos;
+  return hello.contains("\x02h2") && !hello.contains("\x08http/1.1");
 }
 
 // Returns the response if it can be given at once, or nothing if the member must handle the request.

@@ -113,7 +113,7 @@ Result<void> read_base64(std::string& input, std::string_view field, Version ver
   const std::string whole = input;
   std::erase_if(input, is_break);
   if (version >= Version::V3_6) {
-    const bool is_padded = input.find('=') != std::string::npos;
+    const bool is_padded = input.contains('=');
     if (whole == input || !is_padded || whole.size() % 4 == 0) return {};
     return fail(Errc::InvalidArgument,
                 text("proto: invalid value for bytes field {}: {}", field, quoted(whole)));
@@ -218,8 +218,7 @@ HttpResponse no_call_page(const HttpAccess& access, std::string_view http_path, 
 Result<Bytes> request_from_json(const JsonMethod& method, std::string_view json, Version version) {
   std::string without_breaks;
   // Only the newest gateway takes the alphabet of URLs, and text without its padding.
-  const bool has_breaks =
-      json.find("\\n") != std::string_view::npos || json.find("\\r") != std::string_view::npos;
+  const bool has_breaks = json.contains("\\n") || json.contains("\\r");
   if (version < Version::V3_6 || has_breaks) {
     auto parsed = parse_json(json);
     const auto read = read_bytes_in(parsed, *described(method.path).input_type(), version);

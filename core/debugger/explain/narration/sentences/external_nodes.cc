@@ -108,7 +108,7 @@ bool program_saved(const StepScene& s, SentenceValues& v) {
   std::string keys;
   for (std::uint64_t i = 0; i < was->writing; ++i) {
     for (const server::ProgramSave& save : was->waiting[i].saves) {
-      if (keys.find(save.key) == std::string::npos) keys += (keys.empty() ? "" : ", ") + save.key;
+      if (!keys.contains(save.key)) keys += (keys.empty() ? "" : ", ") + save.key;
     }
   }
   v.set("what", cut(keys, 30));
@@ -168,7 +168,7 @@ bool set_note_value(const StepScene& s, SentenceValues& v) {
   const auto* reply = s.act<sim::Reply>();
   const ProgramState* is = program_in(s.after, s.member);
   std::string note_text;
-  if (reply != nullptr && is != nullptr && reply->said.find("\"note\"") != std::string::npos) {
+  if (reply != nullptr && is != nullptr && reply->said.contains("\"note\"")) {
     note_text = is->note;
   } else if (reply != nullptr) {
     note_text = reply->beside.substr(0, reply->beside.find('\n'));

@@ -32,7 +32,7 @@ constexpr auto kPanics = std::to_array<Panic>({
 
 std::string_view panic_reason(std::string_view message) {
   for (const Panic& one : kPanics) {
-    if (message.find(one.part) != std::string_view::npos) return one.text;
+    if (message.contains(one.part)) return one.text;
   }
   return {};
 }

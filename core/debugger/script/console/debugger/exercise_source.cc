@@ -53,7 +53,7 @@ Result<debugger::SourcePlace> find_shown_place(const Interpreter& run, std::stri
     return line_in(*exercise, file == name ? "1" : name.substr(file.size() + 1));
   const auto place = debugger::find_place(name);
   if (place) return shown_place(run, place->file->path(), place->line);
-  const bool is_name = name.find('.') == std::string_view::npos;
+  const bool is_name = !name.contains('.');
   const unsigned own = is_name ? line_defining(*exercise, name) : 0;
   return own == 0 ? place : debugger::SourcePlace{exercise, own};
 }

@@ -58,8 +58,7 @@ int assignment_rank(std::string_view line, const std::vector<std::string_view>& 
   for (std::size_t at = code.find_first_of(kIdentifierLetters); at < code.size();) {
     const std::size_t end = std::min(code.find_first_not_of(kIdentifierLetters, at), code.size());
     const std::string_view name = code.substr(at, end - at);
-    const bool is_annotated =
-        code.find(' ') == end + 1 && code[end] == ':' && code.find(" =") != code.npos;
+    const bool is_annotated = code.find(' ') == end + 1 && code[end] == ':' && code.contains(" =");
     const bool is_assigned =
         is_annotated || code.starts_with("del ") || continues_as_assignment(code.substr(end));
     if (is_assigned && std::ranges::count(names, folded_identifier(name), folded_identifier) > 0) {
@@ -104,7 +103,7 @@ ProgramPlace assignment_line(const EventTrace& trace, const std::vector<std::str
 ProgramPlace effect_line(const EventTrace& trace, std::string_view effect) {
   const std::array spellings{text("\"{}\"", effect), text("'{}'", effect), text("({}=", effect)};
   return last_best_line(trace, [&](std::string_view line) {
-    const auto is_there = [&](const std::string& one) { return line.find(one) != line.npos; };
+    const auto is_there = [&](const std::string& one) { return line.contains(one); };
     return std::ranges::any_of(spellings, is_there) ? 1 : 0;
   });
 }

@@ -28,7 +28,7 @@ bool is_meant_as_condition(std::string_view words) {
   const std::vector<std::string_view> all = split_fields(words);
   for (std::size_t i = 0; i < std::min(all.size(), kFirstWords); ++i) {
     const bool is_sign = all[i].find_first_not_of("<>=!") == std::string_view::npos;
-    if (is_sign || all[i].find("==") != std::string_view::npos) return true;
+    if (is_sign || all[i].contains("==")) return true;
   }
   return false;
 }

@@ -25,7 +25,7 @@ bool is_run_tag(std::string_view tag) {
   std::string bare(tag);
   std::erase_if(bare, [](char c) { return c == '"' || c == '\''; });
   std::ranges::replace_if(bare, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
-  return (bare + " ").find(text(" id={} ", kDefaultId)) != std::string::npos;
+  return (bare + " ").contains(text(" id={} ", kDefaultId));
 }
 
 }  // namespace

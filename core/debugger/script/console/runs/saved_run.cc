@@ -9,8 +9,7 @@ namespace orrery::script {
 namespace {
 
 void check_line(std::string_view line) {
-  check(line.find('\n') == std::string_view::npos,
-        "what is one line in the file has no line break");
+  check(!line.contains('\n'), "what is one line in the file has no line break");
 }
 
 std::string action_line(const RecordedAction& action) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "server/simulator/external_node_state.h"
 
@@ -119,7 +120,7 @@ bool was_pending(const sim::World& now, const sim::Action& action, const sim::Wo
 
 ScheduleFollower::ScheduleFollower(sim::Timeline& timeline, sim::ExternalNodeInterface programs,
                                    std::size_t max_steps)
-    : timeline_(timeline), programs_(programs), steps_left_(max_steps) {}
+    : timeline_(timeline), programs_(std::move(programs)), steps_left_(max_steps) {}
 
 Result<void> ScheduleFollower::process_program_replies() {
   while (const std::uint32_t member = world().awaited_program()) {

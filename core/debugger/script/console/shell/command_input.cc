@@ -41,8 +41,7 @@ Result<Command> with_input(SourceLine source, const std::string& input) {
   if (prompt && !lines.empty()) {
     // Without a prompt, etcdctl reads the password with Scanf("%s").
     const std::vector<std::string_view> words = split_fields(lines.front().text);
-    const bool reads_word =
-        source.text.find(" --interactive=false") != std::string::npos && !words.empty();
+    const bool reads_word = source.text.contains(" --interactive=false") && !words.empty();
     source.text = answered_line(source.text, *prompt,
                                 reads_word ? std::string(words.front()) : lines.front().text);
   } else if (!as_typed && row != nullptr && row->name == "put") {

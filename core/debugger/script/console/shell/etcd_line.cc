@@ -56,6 +56,16 @@ std::string cluster_command(std::uint32_t members, const Variables& flags) {
   return out;
 }
 
+std::string note_of_start(const std::string& flags, const std::string& command) {
+  return flags.empty() ? text("started one member with `{}`", command)
+                       : text("applied {} as `{}`", flags, command);
+}
+
+std::string note_of_running_members(const std::string& flags, const std::string& command) {
+  return text("ignored {}, because the members are already running; `{}` starts a new run",
+              flags.empty() ? "this line" : flags, command);
+}
+
 Variables etcd_flags_in_environment(const Variables& environment) {
   constexpr std::string_view kPrefix = "ETCD_";
   Variables out;
@@ -108,18 +118,14 @@ void EtcdLines::take(const SourceLine& line, const Variables& flags, std::uint32
   }
   const std::string command = cluster_command(size, variables);
   const bool differs = size != members || variables != applied_;
+  const std::string applied = joined(supported, ", ");
   if (differs && may_restart) {
     applied_ = variables;
     ++clusters_;
     out.lines.push_back({line.file, line.number, command});
-    out.notes.push_back(supported.empty()
-                            ? text("started one member with `{}`", command)
-                            : text("applied {} as `{}`", joined(supported, ", "), command));
+    out.notes.push_back(note_of_start(applied, command));
   } else if (differs) {
-    out.notes.push_back(
-        text("ignored {}, because the members are already running; `{}` starts a new "
-             "run",
-             supported.empty() ? "this line" : joined(supported, ", "), command));
+    out.notes.push_back(note_of_running_members(applied, command));
   } else {
     out.notes.emplace_back(kAlreadyRunning);
   }

@@ -9,7 +9,7 @@ namespace orrery::script {
 namespace {
 
 bool is_among(char32_t c, std::u32string_view all) {
-  return all.find(c) != std::u32string_view::npos;
+  return all.contains(c);
 }
 
 // Other ranges depend on the locale.

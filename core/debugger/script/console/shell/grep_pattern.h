@@ -37,7 +37,7 @@ class LinePattern {
     bool may_be_none = false;
     bool may_repeat = false;
 
-    bool fits(char32_t c) const { return (characters.find(c) != characters.npos) != is_negated; }
+    bool fits(char32_t c) const { return (characters.contains(c)) != is_negated; }
     // `ends[i]` says whether a match can end i characters into `line`. Returns the same after this part.
     std::vector<bool> advance(const std::vector<bool>& ends, std::u32string_view line) const;
   };

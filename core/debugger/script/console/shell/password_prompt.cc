@@ -13,7 +13,7 @@ namespace {
 constexpr std::string_view kUserFlag = "--user";
 
 bool has_password(const std::string& user) {
-  return user.empty() || user.find(':') != std::string::npos;
+  return user.empty() || user.contains(':');
 }
 
 std::optional<PasswordPrompt> of_login(const std::vector<Word>& all) {

@@ -35,8 +35,8 @@ std::string without_place(const Error& error) {
 std::string script_line(const CommandBody& body, const SourceLine& read, std::string_view typed) {
   const std::string spelled(trimmed(read.text));
   const SourceLine line{read.file, read.number, spelled};
-  if (typed.find(spelled) != typed.npos && spelled.find('\n') == spelled.npos &&
-      block_of(line) == Block::None && !has_shell_syntax(line)) {
+  if (typed.contains(spelled) && !spelled.contains('\n') && block_of(line) == Block::None &&
+      !has_shell_syntax(line)) {
     const auto same = parse_command(line);
     if (same && same->body == body) return spelled;
   }
@@ -105,11 +105,11 @@ class PasteReader {
     if (comment.empty()) return;
     if (first == out_.lines.size()) return out_.lines.push_back({std::string(comment)});
     std::string& last = out_.lines.back().text;
-    if (last.find(comment) != last.npos) return;
+    if (last.contains(comment)) return;
     const std::string both = text("{}  {}", last, comment);
     const auto bare = parse_command_text("", last);
     const auto commented = parse_command_text("", both);
-    if (bare && commented && bare->body == commented->body && last.find('\n') == last.npos) {
+    if (bare && commented && bare->body == commented->body && !last.contains('\n')) {
       last = both;
     } else {
       out_.lines.insert(out_.lines.end() - 1, {std::string(comment)});
@@ -165,7 +165,7 @@ class PasteReader {
     TranscriptReader ahead = transcript_;
     for (std::size_t at = at_; at < lines_.size(); ++at) {
       if (ahead.take(lines_[at]).kind != TranscriptEntry::Kind::Output) break;
-      if (lines_[at].text.find("Error") != std::string::npos) return false;
+      if (lines_[at].text.contains("Error")) return false;
       has_output = true;
     }
     return has_output;

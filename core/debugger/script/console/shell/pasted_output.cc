@@ -26,9 +26,8 @@ bool is_fixed_message(std::string_view line) {
       " is healthy: ", " granted with TTL(", "Snapshot saved at ", "Error: ",
       "{\"header\"",   "etcdctl version: ",  "API version: ",      "etcd Version: "};
   return line.starts_with("+-") || line.starts_with("| ") || line.starts_with("```") ||
-         line == "OK" || std::ranges::any_of(kInside, [&](std::string_view one) {
-           return line.find(one) != std::string_view::npos;
-         });
+         line == "OK" ||
+         std::ranges::any_of(kInside, [&](std::string_view one) { return line.contains(one); });
 }
 
 // Whether `line` is known as the last line of one of the texts.

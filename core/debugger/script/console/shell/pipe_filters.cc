@@ -218,11 +218,11 @@ Result<void> take_options(const FilterRow& row, const std::vector<Word>& argv, s
   if (word.starts_with("--")) return unsupported(word);
   for (std::size_t i = 1; i < word.size(); ++i) {
     const std::string option{'-', word[i]};
-    if (row.switches.find(word[i]) != std::string_view::npos) {
+    if (row.switches.contains(word[i])) {
       call.options[word[i]];
       continue;
     }
-    if (row.valued.find(word[i]) == std::string_view::npos) return unsupported(option);
+    if (!row.valued.contains(word[i])) return unsupported(option);
     if (call.options.contains(word[i])) return fail(Errc::Syntax, "a second " + option);
     const bool is_joined = i + 1 < word.size();
     if (!is_joined && at + 1 == argv.size()) return fail(Errc::Syntax, option + " without a value");

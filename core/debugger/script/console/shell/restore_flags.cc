@@ -48,7 +48,7 @@ Result<std::string> restore_arguments(const Variables& flags, std::vector<std::s
   const std::string list = value("--initial-cluster");
   const std::vector<std::string> names = names_in_initial_cluster(list);
   const bool keeps_names =
-      list.find('=') == std::string::npos ||
+      !list.contains('=') ||
       std::ranges::all_of(names, [](const std::string& one) { return is_member_name(one); });
   std::vector<std::string> members;
   std::string out = names.empty() && is_member_name(name) ? " " + name : "";

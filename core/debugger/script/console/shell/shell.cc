@@ -144,7 +144,7 @@ Result<void> send_as_client(const std::string& client, const TextPlace& place,
 bool is_restore_for_real_member(const SourceLine& line) {
   Scanner scanner(line);
   return scanner.take("snapshot") && scanner.take("restore") &&
-         (line.text.find("://") != std::string::npos || !parse_command(line));
+         (line.text.contains("://") || !parse_command(line));
 }
 
 }  // namespace

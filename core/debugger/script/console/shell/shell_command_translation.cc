@@ -175,7 +175,7 @@ class EtcdctlLine {
     } else if (name == "--user") {
       const std::string raw = argv[at].raw;
       user_ = value_of(argv, at);
-      user_raw_ = raw.find('=') != std::string::npos ? raw : raw + " " + argv[at].raw;
+      user_raw_ = raw.contains('=') ? raw : raw + " " + argv[at].raw;
     } else if (name == "--endpoints") {
       take_endpoints(argv, at);
     } else {
@@ -217,7 +217,7 @@ class EtcdctlLine {
     const std::string user = has_user ? user_ : variable("ETCDCTL_USER");
     const std::string password = password_.empty() ? variable("ETCDCTL_PASSWORD") : password_;
     if (user.empty()) return;
-    const bool is_whole = user.find(':') != std::string::npos || password.empty();
+    const bool is_whole = user.contains(':') || password.empty();
     if (has_user && is_whole) return keep(user_raw_);
     change("--user=" + word_text(is_whole ? user : user + ":" + password));
   }

@@ -33,7 +33,7 @@ Reference reference_at(std::string_view text) {
 }
 
 bool is_one_of(char c, std::string_view all) {
-  return all.find(c) != std::string_view::npos;
+  return all.contains(c);
 }
 
 // Whether the word at the start of the text, which begins with "{", has a list "{a,b}" or a sequence "{1..3}".
@@ -85,7 +85,7 @@ class Expander {
     exports_ = exports_ || is_export;
     may_assign_ = is_export || !assigning_.empty();
     follows_flag_ = is_flag_;
-    is_flag_ = rest().starts_with("--") && Scanner(line_, at_).peek().find('=') == rest().npos;
+    is_flag_ = rest().starts_with("--") && !Scanner(line_, at_).peek().contains('=');
   }
 
   Result<void> take() {
@@ -151,7 +151,7 @@ class Expander {
       return fail_at(line_.place(at_), "this opening quote has no closing '");
     const auto value = unescaped(line_.text.substr(at_ + 2, end - at_ - 3), Escapes::AnsiQuotes);
     if (!value) return fail_at(line_.place(at_), value.error().detail);
-    if (value->find('\0') != std::string::npos) return no_zero_byte();
+    if (value->contains('\0')) return no_zero_byte();
     out_ += quoted(*value);
     at_ = end;
     return {};
@@ -174,7 +174,7 @@ class Expander {
       return fail_at(line_.place(at_),
                      text("the variable {0} is not set; set it with {0}=...", reference.name));
     }
-    if (value->find('\0') != std::string::npos) return no_zero_byte();
+    if (value->contains('\0')) return no_zero_byte();
     const bool splits = quote_ == '\0' && !is_one_word();
     for (const char& c : *value) {
       if (splits && is_one_of(c, " \t\n")) {

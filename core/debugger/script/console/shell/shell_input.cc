@@ -20,7 +20,7 @@ std::string as_double_quoted(std::string_view body) {
   std::string out = "\"";
   for (std::size_t at = 0; at < body.size(); ++at) {
     const bool is_escape = body[at] == '\\' && at + 1 < body.size() &&
-                           std::string_view("$`\\\n").find(body[at + 1]) != std::string_view::npos;
+                           std::string_view("$`\\\n").contains(body[at + 1]);
     if (is_escape) out += body[at++];
     if (!is_escape && (body[at] == '"' || body[at] == '\\')) out += '\\';
     out += body[at];
@@ -57,7 +57,7 @@ Result<char> take_unescaped(std::string_view& rest, Escapes escapes) {
     rest.remove_prefix(1);
     return take_byte(rest, 16, 2);
   }
-  if (std::string_view("cuUx1234567").find(kind) == std::string_view::npos) return first;
+  if (!std::string_view("cuUx1234567").contains(kind)) return first;
   return fail(Errc::Syntax,
               text("the escape \\{} is not supported here; write a byte as \\xNN", kind));
 }
@@ -71,7 +71,7 @@ Result<std::string> echoed(std::span<const Word> argv) {
   }
   std::string out;
   for (const Word& word : argv) out += (&word == argv.data() ? "" : " ") + word.text;
-  if (flags.find('n') == std::string::npos) out += '\n';
+  if (!flags.contains('n')) out += '\n';
   return flags[flags.find_last_of("eE")] == 'e' ? unescaped(out, Escapes::Echo) : out;
 }
 

@@ -104,14 +104,14 @@ bool is_meant_for_shell(std::string_view word, bool may_separate) {
   if (word == "\\" || word.starts_with("$'")) return true;
   word = word.substr(0, word.find_first_of("\"'"));
   if (word.starts_with("$(") || word.starts_with('`')) return true;
-  if (word.find(">/dev/") != std::string_view::npos) return true;
+  if (word.contains(">/dev/")) return true;
   if (word.empty()) return false;
   const auto found = operator_at(word, 0);
   if (!found || found->sign == "#" || found->sign == "(" || found->sign == ")") return false;
   if (found->sign == ";") return may_separate;
   if (found->sign == "&") return false;
   // "<html>" and "<key>" are values.
-  return found->sign != "<" || word.find('>') == std::string_view::npos;
+  return found->sign != "<" || !word.contains('>');
 }
 
 // The offsets at which the arguments that were meant for a shell begin and end.

@@ -87,7 +87,7 @@ class PipelineReader {
                        "filter, and input can come from <<EOF, <<<, echo or printf. To pass < or > "
                        "as part of an argument, quote the argument",
                        excerpt(line_.text.substr(one.begin, end - one.begin))))
-              .value();
+              .error();
     }
     line_.text.replace(one.begin, end - one.begin, end - one.begin, ' ');
     return {};

@@ -38,17 +38,17 @@ std::size_t arrow_prompt_length(std::string_view line, std::size_t begin) {
 bool names_a_place(std::string_view head) {
   const std::string_view first = leading_word(head);
   if (first.starts_with('(') || first.starts_with('[')) return true;
-  if (!head.ends_with(' ') && head.find('@') != head.npos) return true;
+  if (!head.ends_with(' ') && head.contains('@')) return true;
   if (first.ends_with(':')) return false;
-  return first.find_first_of("@~/:") != first.npos || first.find("sh-") != first.npos;
+  return first.find_first_of("@~/:") != first.npos || first.contains("sh-");
 }
 
 // In "put price 5$ each" and "etcdctl get /a # why", the sign is part of a command.
 bool is_start_of_command(std::string_view head, std::string_view rest) {
   const std::string_view first = leading_word(head);
   if (first == "as" || first.starts_with('#') || find_command(first) != nullptr) return true;
-  if (first.find('=') != first.npos || head.find_first_of("\"'") != head.npos) return true;
-  if (first.find('@') != first.npos || !is_shell_command(first)) return false;
+  if (first.contains('=') || head.find_first_of("\"'") != head.npos) return true;
+  if (first.contains('@') || !is_shell_command(first)) return false;
   // A folder may be named etcd.
   const bool is_folder = first == trimmed(head) && first.ends_with("etcd");
   return !is_folder || (first != head && !starts_shell_command(rest));
@@ -59,12 +59,12 @@ bool is_shell_prompt(std::string_view head, std::string_view sign, std::string_v
   if (head.empty()) return sign == "$" || (sign != "#" && (is_idle || starts_shell_command(rest)));
   if (is_start_of_command(head, rest)) return false;
   if (!names_a_place(head)) {
-    return (head.find(' ') == head.npos || (sign != "#" && leading_word(head) == trimmed(head))) &&
+    return (!head.contains(' ') || (sign != "#" && leading_word(head) == trimmed(head))) &&
            starts_shell_command(rest);
   }
   // These signs are also common in output.
   const bool is_common = sign == ">" || sign == "%" || (sign == "#" && head.ends_with(' '));
-  return !is_common || is_idle || head.find('@') != head.npos || starts_shell_command(rest);
+  return !is_common || is_idle || head.contains('@') || starts_shell_command(rest);
 }
 
 }  // namespace

@@ -22,7 +22,7 @@ std::optional<CommandSubstitution> substitution_at(const SourceLine& line, std::
   // Between backquotes a shell removes some backslashes first, and even a quoted backquote ends the command.
   const std::string_view inside = from.substr(begin, end - begin);
   for (const std::string_view special : {"\\\\", "\\$", "\\\"", "`"}) {
-    if (close == '`' && inside.find(special) != inside.npos) return std::nullopt;
+    if (close == '`' && inside.contains(special)) return std::nullopt;
   }
   return CommandSubstitution{
       .begin = at, .length = end + 1 - at, .command = line.part(begin, end - begin)};
@@ -71,7 +71,7 @@ std::vector<ListItem> list_items(const SourceLine& line) {
   const bool has_assignment =
       std::ranges::any_of(out, [](const ListItem& one) { return is_assignment(one.line); });
   // $? is the status of the part before it, so that part has to run first too.
-  const bool has_status = line.text.find("$?") != std::string::npos;
+  const bool has_status = line.text.contains("$?");
   if (!has_assignment && !has_status && outer.text == line.text) return {{RunsIf::Always, line}};
   return out;
 }

@@ -36,8 +36,8 @@ bool would_run(const SourceLine& typed) {
   const SourceLine line{typed.file, typed.number, as_meant(typed.text)};
   if (is_empty_line(line)) return false;
   const std::string_view word = Scanner(line).peek();
-  if (is_text_source(word) && line.text.find('|') == std::string::npos) return false;
-  if (word == "etcd" && line.text.find(" -") == std::string::npos) return false;  // `ls` prints it
+  if (is_text_source(word) && !line.text.contains('|')) return false;
+  if (word == "etcd" && !line.text.contains(" -")) return false;  // `ls` prints it
   if (assigned_name(word) > 0) return invokes_etcdctl(line.text);
   return Shell::is_for_shell(line) || block_of(line) != Block::None || parse_command(line);
 }

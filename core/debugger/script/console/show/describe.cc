@@ -272,7 +272,7 @@ std::string show_files(const Member& member, std::string_view part) {
   std::string out;
   const auto unsynced = member.disk().unsynced();
   for (const std::string& path : member.disk().paths()) {
-    if (path.find(part) == std::string::npos) continue;
+    if (!path.contains(part)) continue;
     const auto waiting =
         std::ranges::find(unsynced, path, [](const auto& one) { return one.first; });
     out +=

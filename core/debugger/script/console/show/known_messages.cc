@@ -111,13 +111,13 @@ void add_literals(std::string_view source, std::string_view call, PrintableMessa
       literal += tokens[at].substr(1, tokens[at].size() - 2);
       continue;
     }
-    if (literal.find(' ') != std::string::npos) out.push_back(printable_message(literal, true));
+    if (literal.contains(' ')) out.push_back(printable_message(literal, true));
     literal.clear();
   }
 }
 
 bool mentions(const debugger::EmbeddedSource& file, std::string_view code) {
-  return file.text.find(code) != std::string_view::npos;
+  return file.text.contains(code);
 }
 
 // A panic's text may be put together anywhere in its file, and may quote an error of the storage.
@@ -126,9 +126,9 @@ PrintableMessages log_messages() {
   for (const LogMessageRow& row : kLogMessages) out.push_back(printable_message(row.format, false));
   for (const debugger::EmbeddedSource& file : debugger::embedded_sources()) {
     if (file.path.starts_with("sim/external_node/")) continue;
-    const bool is_storage = std::ranges::any_of(
-        std::array{"/wal/", "/backend/", "/mvcc/", "/disk/"},
-        [&](const char* one) { return file.path.find(one) != std::string::npos; });
+    const bool is_storage =
+        std::ranges::any_of(std::array{"/wal/", "/backend/", "/mvcc/", "/disk/"},
+                            [&](const char* one) { return file.path.contains(one); });
     if (is_storage || mentions(file, "panic(")) {
       add_literals(file.text, "", out);
     } else if (mentions(file, "must(")) {
@@ -167,7 +167,7 @@ const PrintableMessages& messages_of(MessageKind kind) {
 }
 
 bool has_phrase(const PrintableMessage& message, const std::string& phrase) {
-  return message.words.find(phrase) != std::string::npos;
+  return message.words.contains(phrase);
 }
 
 bool is_in_fragment(MessageKind kind, const std::string& phrase) {

@@ -20,7 +20,7 @@ void add_program_lines(const server::Member& member, bool was_up, const sim::Act
   const auto* reply = action == nullptr ? nullptr : get_if<sim::Reply>(action);
   if (reply != nullptr && reply->member == member.no()) {
     add(reply->beside);
-    const bool has_note = reply->said.find("\"note\"") != std::string::npos;
+    const bool has_note = reply->said.contains("\"note\"");
     for (const Json& effect : has_note ? parse_json(reply->said) : Json::array()) {
       add(json_string_field(effect, "note"));
     }

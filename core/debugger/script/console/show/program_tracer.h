@@ -75,7 +75,7 @@ struct EventTrace {
 
 class ProgramTracer {
  public:
-  explicit ProgramTracer(sim::ExternalNodeInterface programs) : programs_(programs) {}
+  explicit ProgramTracer(sim::ExternalNodeInterface programs) : programs_(std::move(programs)) {}
 
   // The trace of the last event that the member has answered; empty if there is none. It is valid until the next call.
   const EventTrace& last_event(const sim::World& world, std::uint32_t member);

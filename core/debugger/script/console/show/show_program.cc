@@ -95,8 +95,7 @@ Result<Value> variable_term(const sim::World& world, std::string_view name,
   }
   if (name == "var") {
     const std::string value_text = external_node::value_text(*value);
-    const bool is_quoted =
-        value_text.starts_with('"') && value_text.find('\\') == std::string::npos;
+    const bool is_quoted = value_text.starts_with('"') && !value_text.contains('\\');
     return Value(is_quoted ? value_text.substr(1, value_text.size() - 2) : value_text);
   }
   if (const auto number = whole_number<std::int64_t>(*value)) return Value(*number);

@@ -313,7 +313,7 @@ std::string member_text(std::uint32_t number) {
 
 bool is_on_link(const sim::ChannelId& id, std::string_view link) {
   const std::string forth = text("{}->{}", server::to_text(id.from), server::to_text(id.to));
-  if (link.find("<->") == std::string_view::npos) return forth == link;
+  if (!link.contains("<->")) return forth == link;
   return link == text("{}<->{}", server::to_text(id.from), server::to_text(id.to)) ||
          link == text("{}<->{}", server::to_text(id.to), server::to_text(id.from));
 }

@@ -12,7 +12,7 @@ bool differs_as_etcdctl(const CommandRow& row, const Arguments& arguments) {
   if (name == "txn") return arguments.text("--write-out") == "json";
   if (name == "lease") return arguments.has("keep-alive");
   if (name == "snapshot")
-    return arguments.has("save") && arguments.text("--endpoints").find(',') != std::string::npos;
+    return arguments.has("save") && arguments.text("--endpoints").contains(',');
   if (name == "role") {
     return int{arguments.is_on("--prefix")} + int{arguments.is_on("--from-key")} +
                int{arguments.has("RANGE_END")} >

@@ -87,8 +87,7 @@ Completions named(std::string_view command, const CompletionNames& names) {
 }
 
 bool has_expression(const CommandRow& row) {
-  return row.usage.find("CONDITION") != std::string_view::npos ||
-         row.usage.find("ASSERTION") != std::string_view::npos || row.usage == "EXPR";
+  return row.usage.contains("CONDITION") || row.usage.contains("ASSERTION") || row.usage == "EXPR";
 }
 
 Completions expression_completions(const CompletionNames& names) {

@@ -112,8 +112,8 @@ SourceLine in_order(const SourceLine& line) {
   while (scanner.peek().size() > 1 && scanner.peek().front() == '-') {
     const std::string_view flag = scanner.skip();
     const bool is_short = !flag.starts_with("--");
-    const bool joined = flag.find('=') != std::string_view::npos || is_switch(flag) ||
-                        (is_short && flag.size() > 2);  // -wtable
+    const bool joined =
+        flag.contains('=') || is_switch(flag) || (is_short && flag.size() > 2);  // -wtable
     if (!joined) scanner.skip();
   }
   const std::size_t name = scanner.offset();
@@ -218,7 +218,7 @@ Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLi
   Result<Command> command = parse_as_written(line, block);
   constexpr std::string_view kHint = "a word in this line has a new name; write: ";
   // The error of a command inside another has the hint already.
-  if (command || command.error().detail.find(kHint) != std::string::npos) return command;
+  if (command || command.error().detail.contains(kHint)) return command;
   if (const std::string current = in_current_spelling(line.text); current != line.text) {
     return fail_at(place_of(command.error()).value_or(line.place(0)),
                    text("{}{}", kHint, trimmed(current)));

@@ -96,14 +96,13 @@ std::string plain_letters(std::string_view word) {
 }
 
 bool is_about_links(const CommandRow& row) {
-  return row.usage.find("LINK") != std::string_view::npos &&
-         row.usage.find("KEY") == std::string_view::npos;
+  return row.usage.contains("LINK") && !row.usage.contains("KEY");
 }
 
 bool has_word(const CommandRow& row, std::string_view word) {
   const std::string usage = " " + std::string(row.usage) + " ";
   return word.find_first_of("[]()| ") == std::string_view::npos &&
-         usage.find(" " + std::string(word) + " ") != std::string::npos;
+         usage.contains(" " + std::string(word) + " ");
 }
 
 class LineNormalizer {
@@ -133,7 +132,7 @@ class LineNormalizer {
   // Whether this character may follow a closing quote, as in value(“k”) = “v”.
   bool is_behind_quote(std::size_t at) const {
     constexpr std::string_view kClosing = ")]},;:";
-    return at_word_end(at) || kClosing.find(line_[at]) != std::string_view::npos;
+    return at_word_end(at) || kClosing.contains(line_[at]);
   }
 
   void word() {
@@ -206,8 +205,7 @@ class LineNormalizer {
     if (!is_double && ascii != '\'' && letter.look != Look::Apostrophe) return false;
     constexpr std::string_view kOpening = "=([{,:";
     const bool is_typed = is_quote(ascii);
-    const bool may_open =
-        out_.text.size() == begin_ || kOpening.find(out_.text.back()) != std::string_view::npos;
+    const bool may_open = out_.text.size() == begin_ || kOpening.contains(out_.text.back());
     if (!is_typed && !may_open) return false;
     const std::size_t begin = at_ + letter.size;
     std::size_t end = is_typed ? typed_end(begin, ascii) : shown_end(begin, is_double);
@@ -218,7 +216,7 @@ class LineNormalizer {
     at_ = end + letter_at(line_, end).size;
     is_quoted_ = true;
     const char quote = is_double ? '"' : '\'';
-    const bool as_it_is = is_typed || inside.find(quote) == std::string_view::npos;
+    const bool as_it_is = is_typed || !inside.contains(quote);
     out_.text +=
         as_it_is ? quote + std::string(inside) + quote : in_double_quotes(inside, is_double);
     return true;

@@ -71,7 +71,7 @@ Result<Value> apply_binary(BinaryOp op, const Value& left, const Value& right) {
     case BinaryOp::Subtract: return sum(integer(left), integer(right), false);
     case BinaryOp::In:
       if (const auto* whole = get_if<std::string>(&right.held))
-        return Value(whole->find(get<std::string>(left.held)) != std::string::npos);
+        return Value(whole->contains(get<std::string>(left.held)));
       return Value(std::ranges::count(items(right), left) > 0);
     case BinaryOp::Or:
     case BinaryOp::And: break;

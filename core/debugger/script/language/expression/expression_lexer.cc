@@ -68,10 +68,10 @@ Token symbol_at(std::string_view line, std::size_t at) {
   constexpr std::string_view kAlone = "<>+-()[],.:@{}";
   const Sign first = sign_at(line, at);
   const Sign second = sign_at(line, first.end);
-  if (kBeforeEquals.find(first.ascii) != std::string_view::npos && second.ascii == '=') {
+  if (kBeforeEquals.contains(first.ascii) && second.ascii == '=') {
     return {.kind = TokenKind::Symbol, .text = {first.ascii, '='}, .offset = at, .end = second.end};
   }
-  if (kAlone.find(first.ascii) != std::string_view::npos) {
+  if (kAlone.contains(first.ascii)) {
     return {.kind = TokenKind::Symbol, .text = {first.ascii}, .offset = at, .end = first.end};
   }
   return {.kind = TokenKind::Bad, .text = {}, .offset = at, .end = first.end};

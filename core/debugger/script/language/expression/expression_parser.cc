@@ -422,7 +422,7 @@ Error why_not_a_term(const TextPlace& place, std::string_view path) {
   Scanner scanner(line);
   const auto parsed = parse_any(scanner);
   if (!parsed) return parsed.error();
-  return fail_at(scanner.place(), "expected the end of the line, found " + scanner.found()).value();
+  return fail_at(scanner.place(), "expected the end of the line, found " + scanner.found()).error();
 }
 
 }  // namespace orrery::script

@@ -58,7 +58,7 @@ std::string without_mark(std::string_view bytes) {
 std::string utf8_text(std::string_view bytes) {
   std::string out = without_mark(bytes);
   while (out.starts_with(kUtf8Mark)) out.erase(0, kUtf8Mark.size());
-  if (out.find('\n') == std::string::npos) std::ranges::replace(out, '\r', '\n');
+  if (!out.contains('\n')) std::ranges::replace(out, '\r', '\n');
   return out;
 }
 

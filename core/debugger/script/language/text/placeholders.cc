@@ -91,7 +91,7 @@ bool is_names(std::string_view word) {
 // An issue may be written as "#19179" or as its URL.
 bool is_bug_names(std::string_view word) {
   return !word.empty() && std::ranges::all_of(word, [](char c) {
-    return is_letter(c) || is_digit(c) || std::string_view("_,-#:/.").find(c) != std::string::npos;
+    return is_letter(c) || is_digit(c) || std::string_view("_,-#:/.").contains(c);
   });
 }
 
@@ -105,7 +105,7 @@ bool is_rule_list(std::string_view word) {
 bool is_endpoints(std::string_view word) {
   constexpr std::string_view kSigns = ":.,/-_[]{}";
   return !word.empty() && std::ranges::all_of(word, [&](char c) {
-    return is_letter(c) || is_digit(c) || kSigns.find(c) != std::string_view::npos;
+    return is_letter(c) || is_digit(c) || kSigns.contains(c);
   });
 }
 

@@ -145,7 +145,7 @@ unsigned definition_line(std::string_view source, std::string_view name) {
   unsigned number = 0;
   for (const std::string_view line : lines_in(source)) {
     ++number;
-    if (line.substr(0, line.find("//")).find(name) != std::string_view::npos) return number;
+    if (line.substr(0, line.find("//")).contains(name)) return number;
   }
   return 1;
 }

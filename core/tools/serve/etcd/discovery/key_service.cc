@@ -31,7 +31,7 @@ bool stays_in_path(char one) {
 
 bool stays_in_value(char one) {
   const bool is_letter = (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z');
-  return is_letter || std::string_view("0123456789-_.~").find(one) != std::string_view::npos;
+  return is_letter || std::string_view("0123456789-_.~").contains(one);
 }
 
 bool has_control(std::string_view text) {
@@ -114,7 +114,7 @@ Result<KeyService> KeyService::at(const std::string& url, const std::string& pro
   out.url_ = url.substr(0, url.find_first_of("?#"));
   while (out.url_.ends_with('/')) out.url_.pop_back();
   if (!proxy.empty()) {
-    const auto by = place_in(proxy.find("://") == std::string::npos ? "http://" + proxy : proxy);
+    const auto by = place_in(!proxy.contains("://") ? "http://" + proxy : proxy);
     if (!by || by->server.starts_with("https://") || url.starts_with("https://")) {
       return fail(
           Errc::Unmapped,

@@ -53,7 +53,7 @@ bool split_host(std::string_view authority, EtcdUrl& out, std::string_view& port
   std::string_view host = authority.substr(0, colon);
   const bool has_brackets = host.starts_with('[') && host.ends_with(']');
   if (has_brackets) host = host.substr(1, host.size() - 2);
-  if (!has_brackets && host.find(':') != std::string_view::npos) return false;
+  if (!has_brackets && host.contains(':')) return false;
   out.host = std::string(host);
   port = authority.substr(colon + 1);
   return true;

@@ -409,7 +409,7 @@ const EtcdFlag* find_flag_row(std::string_view name) {
 }
 
 bool is_known_to(const EtcdFlag& row, server::Version version) {
-  return row.lines.find(server::to_text(version).back()) != std::string_view::npos;
+  return row.lines.contains(server::to_text(version).back());
 }
 
 std::string deprecation_of(std::string_view flag, server::Version version) {

@@ -11,6 +11,8 @@
 #include "gui/session/figure/story.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/violation_script.h"
+#include "script/console/runs/hidden_passwords.h"
+#include "script/console/runs/run_file.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::browser {
@@ -34,6 +36,17 @@ Json draft_document(PageSession& session, const Json& question) {
   if (session.scenario_panels().has_preview(id)) return {{"preview", true}};
   return {
       {"text", session.files().draft(id, std::numeric_limits<std::size_t>::max()).value_or("")}};
+}
+
+// Others may get the page's address, so a run with typed passwords goes there as a copy without them. The answer has no
+// text if the run has none, and an empty one if they cannot be replaced.
+Json run_without_passwords(PageSession& session, const Json& /*question*/) {
+  if (!script::has_plaintext_passwords(session.timeline())) return Json::object();
+  const auto saved =
+      script::with_hidden_passwords(session.timeline()).and_then([](const sim::Timeline& run) {
+        return script::record_all(run, {});
+      });
+  return {{"text", saved ? script::to_text(*saved) : ""}};
 }
 
 Json script_document(PageSession& session, const Json& question) {
@@ -99,9 +112,9 @@ Result<void> open_bug(PageSession& session, const std::string& path) {
 }
 
 constexpr std::array kDocumentFacts{
-    FactRow{"save", save_document}, FactRow{"draft", draft_document},
-    FactRow{"script", script_document}, FactRow{"branches", branch_list},
-    FactRow{"run_summaries", run_summaries}};
+    FactRow{"save", save_document},          FactRow{"draft", draft_document},
+    FactRow{"script", script_document},      FactRow{"branches", branch_list},
+    FactRow{"run_summaries", run_summaries}, FactRow{"without_passwords", run_without_passwords}};
 
 }  // namespace
 

@@ -66,7 +66,9 @@ class Router {
     const state = guide.lab ? { lab: guide.name, part: guide.lab.part + 1, view } : { step: run.stand.step, view, run: await documents.textOf(id) };
     // A fault that is only previewed stays out of the address.
     if (state.run === null) return;
-    const fragment = await Address.encode({ ...state, run: state.run });
+    /** @type {{text?: string}} */
+    const cleaned = state.run ? await run.core.ask('without_passwords') : {};
+    const fragment = await Address.encode({ ...state, run: cleaned.text ?? state.run });
     // The key lets Back and reload return to the run itself, and not to a copy from the link.
     if (entry === this.entry) history.replaceState({ key: documents.drafts.keyOfRun(id), name, origin: this.origins.get(id) }, '', fragment);
   }

@@ -90,7 +90,7 @@ TEST(SlowWatches, WithSmallBuffersBecomeVictimsWithinTenPutsAndLoseNothing) {
   for (const std::string key : {"a", "/registry/pods/kube-system/coredns-5d78c9869d-x7k2p"}) {
     TestConsole console = elected();
     // The first watch opens the connection, and keeps etcd's sizes.
-    console.run("watch " + key + " --slow\nwatch " + key + " --slow --small-buffers");
+    console.run(text("watch {0} --slow\nwatch {0} --slow --small-buffers", key));
     console.run("repeat 10 put " + key + " %\nrun 1s");
     console.run("expect w1.pool == synced and victims == 1");
     console.run("resume w2\nrun 1s\nexpect w2.pool == synced and w2.events == 10");

@@ -181,7 +181,7 @@ Json runs(PageSession& session, const Json& question) {
   return out;
 }
 
-Json back(PageSession& session, const Json& question) {
+Json back(PageSession& session, const Json&) {
   session.stepper().back();
   return stand_json(session);
 }

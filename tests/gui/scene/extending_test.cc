@@ -50,6 +50,7 @@ TEST(Extending, TheViewHasARowForEachMember) {
 
   std::vector<std::string> written;
   const Picture picture = draw_terms(shown.scene());
+  written.reserve(picture.shapes.size());
   for (const Shape& shape : picture.shapes) written.push_back(shape.text);
 
   EXPECT_THAT(written, ::testing::IsSupersetOf({"n1", "n2", "n3", "down"}));

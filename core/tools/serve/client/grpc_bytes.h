@@ -3,10 +3,8 @@
 
 #include <vector>
 
-#include <grpcpp/support/byte_buffer.h>
-#include <grpcpp/support/slice.h>
-
 #include "base/blob.h"
+#include "serve/client/grpc_library.h"
 
 namespace orrery::net {
 

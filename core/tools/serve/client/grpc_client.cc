@@ -4,11 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include <grpcpp/generic/generic_stub.h>
-#include <grpcpp/grpcpp.h>
-#include <grpcpp/security/tls_credentials_options.h>
-
 #include "serve/client/grpc_bytes.h"
+#include "serve/client/grpc_library.h"
 
 namespace orrery::net {
 

@@ -4,10 +4,8 @@
 #include <deque>
 #include <utility>
 
-#include <grpcpp/generic/generic_stub.h>
-#include <grpcpp/grpcpp.h>
-
 #include "serve/client/grpc_bytes.h"
+#include "serve/client/grpc_library.h"
 
 namespace orrery::net {
 

@@ -2,7 +2,6 @@
 
 #include "base/text.h"
 #include "explain/narration/change_log.h"
-#include "explain/narration/comparison.h"
 #include "explain/short_answer.h"
 #include "gui/scene/changes/change_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -122,10 +121,6 @@ CursorNarration narration_of_step(const sim::Timeline& timeline,
           narrate_headline(before, timeline.action_before(at), after, at < timeline.position()),
       .position = at,
       .evidence = narration::evidence_of_step(before, timeline.action_before(at), after)};
-  out.evidence.comparisons = std::make_shared<const std::vector<narration::Comparison>>(
-      narration::comparisons_of_step(before, timeline.action_before(at), after));
-  if (const narration::Comparison* stated = narration::stated_among(*out.evidence.comparisons))
-    out.telling.sentence.why = stated->sentence;
   const auto& ranks = branch_summary.ranks();
   for (std::size_t i = branch_summary.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
     if (ranks[i] != narration::Rank::Quiet) ++out.smaller;

@@ -8,5 +8,4 @@ orrery_library(narration
     sentences/message_arrivals.cc sentences/mvcc_store.cc sentences/user_actions.cc sentences/watches.cc
     condition_text.cc invariant_text.cc fault_summary.cc sentences/lasting_faults.cc
     change_log.cc state_change.cc watcher_owners.cc compare_operand.cc lock_holders.cc
-    comparison.cc comparisons/traced_step.cc comparisons/log_comparisons.cc
   USES base proto raft datadir watch server client sim invariants)

@@ -5,7 +5,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -14,8 +13,6 @@
 #include "sim/world.h"
 
 namespace orrery::narration {
-
-struct Comparison;
 
 struct NamedItem {
   enum class Kind : std::uint8_t {
@@ -50,8 +47,6 @@ struct Evidence {
   std::uint32_t compared_with =
       0;  // the member whose store the sentence contrasts with the subject's
   std::vector<NamedItem> items = {};
-  // What the code compared on the way to this step (comparison.h). Only a headline has them; may be null.
-  std::shared_ptr<const std::vector<Comparison>> comparisons = {};
 
   // Ignores an item that is already there.
   void add(NamedItem item);

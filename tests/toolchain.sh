@@ -26,28 +26,28 @@ create_toolchain() {
   rm -rf "$toolchain"
   local create=("$program" create --yes --override-channels --channel conda-forge --prefix) triplet
   # Programs look for libraries beside their compiler first, so those of CMake and Python must lie elsewhere.
-  { "${create[@]}" "$toolchain/gcc" "gxx=$gxx_version" &&
-    "${create[@]}" "$toolchain/tools" "cmake>=$cmake_version" "python>=$python_version"; } >"$log" 2>&1 </dev/null ||
+  { "${create[@]}" "$toolchain/lib/gcc" "gxx=$gxx_version" &&
+    "${create[@]}" "$toolchain/lib/tools" "cmake>=$cmake_version" "python>=$python_version"; } >"$log" 2>&1 </dev/null ||
     die "${program##*/} could not install them; its report is in $log"
-  mkdir "$toolchain/commands.new"
-  for name in cmake ctest cpack python3; do ln -s "../tools/bin/$name" "$toolchain/commands.new/"; done
+  mkdir "$toolchain/bin.new"
+  for name in cmake ctest cpack python3; do ln -s "../lib/tools/bin/$name" "$toolchain/bin.new/"; done
   triplet=$(uname -m)-linux-gnu
   for name in g++ c++; do
     printf '#!/bin/sh\nexec "%s" --sysroot=/ -idirafter /usr/include/%s -B/usr/lib/%s "$@"\n' \
-      "$toolchain/gcc/bin/g++" "$triplet" "$triplet" >"$toolchain/commands.new/$name"
-    chmod +x "$toolchain/commands.new/$name"
+      "$toolchain/lib/gcc/bin/g++" "$triplet" "$triplet" >"$toolchain/bin.new/$name"
+    chmod +x "$toolchain/bin.new/$name"
   done
-  mv "$toolchain/commands.new" "$toolchain/commands"
+  mv "$toolchain/bin.new" "$toolchain/bin"
   rm -f "$root/build/CMakeCache.txt"
 }
 
 # Asks the tools for their versions only once for each checkout.
 provide_tools() {
   local checked=$root/build/tools-$gxx_version-$cmake_version-$python_version
-  if [[ -d $toolchain/commands && $PATH != *"$toolchain/commands"* ]]; then PATH=$toolchain/commands:$PATH; fi
+  if [[ -d $toolchain/bin && $PATH != *"$toolchain/bin"* ]]; then PATH=$toolchain/bin:$PATH; fi
   if [ -e "$checked" ]; then return; fi
   mkdir -p "$root/build"
-  has_new_tools || { create_toolchain && PATH=$toolchain/commands:$PATH; }
+  has_new_tools || { create_toolchain && PATH=$toolchain/bin:$PATH; }
   # A build folder keeps the compiler that it found first.
   if compgen -G "$root/build/CMakeFiles/[0-3].*" >/dev/null; then rm -rf "$root/build/CMakeCache.txt" "$root/build/CMakeFiles"; fi
   touch "$checked"

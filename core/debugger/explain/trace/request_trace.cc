@@ -290,8 +290,7 @@ class TraceBuilder {
     const sim::World then = run_.world_at(step);
     const server::VolatileState* memory = sim::find_running(then, attempt_->member);
     if (!request_.error || request_.error->code != Errc::NotLeader || memory == nullptr) {
-      return {text("c{} gave up with this error after a response from n{}: {}.", request_.client,
-                   attempt_->member, request_.result)};
+      return {"etcdctl can also fail on a response that is no error."};
     }
     const NodeId leader = memory->raft.leader();
     return {text("Only the leader serves `move-leader`, and n{} {}.", attempt_->member,

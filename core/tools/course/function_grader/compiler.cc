@@ -263,8 +263,8 @@ std::string link_error_in(std::string_view report, const std::string& name) {
 
 // Returns the line that shows that a failed build would have failed with any submission, or an empty string.
 std::string toolchain_error_in(std::string_view report, const std::string& name) {
-  constexpr std::array<std::string_view, 4> kMissing{"cannot find -l", "error: fmt/core.h",
-                                                     "error: nlohmann/json"};
+  constexpr auto kMissing = std::to_array<std::string_view>(
+      {"cannot find -l", "error: fmt/core.h", "error: nlohmann/json"});
   const auto lines = lines_in(report);
   const auto first_with = [&](std::string_view sign) {
     const auto has = [&](std::string_view line) {
@@ -401,6 +401,9 @@ Result<void> compile(const Sources& sources, const std::string& source) {
     return fail(Errc::Io,
                 text("cannot start the compiler {}: {}", tools->compiler, done.error().detail));
   }
+  // The compiler's driver may end by a signal after one of its programs has hit a limit.
+  if (done->how != platform::ProcessEnd::Exited && has_run_out(done->printed, sources.name))
+    return compile_failure(sources, *tools, done->printed, copy, source);
   const bool is_endless = tool_says(done->printed, "CPU time limit", sources.name);
   if (done->how != platform::ProcessEnd::Exited || is_endless) {
     return refusal(sources, "the compiler timed out");

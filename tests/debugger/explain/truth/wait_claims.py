@@ -119,10 +119,6 @@ REQUESTS = [
         lambda s: "timed out" in s.write.error and s.write.line.split()[2] in s.store().values.values(),
     ),
     state("It has taken effect despite the error", lambda s: s.write.error),
-    state(
-        "c1 gave up with this error after a response",
-        lambda s: s.call.error and s.steps(rf"deliver n.->c1 .*call {s.call.number}\)"),
-    ),
     state("A denied write is still replicated", lambda s: is_in_a_log(s, s.write)),
     state("c1 gave up at its own deadline of {time}", lambda s: flag_in(s.line, "command-timeout") == s["time"].replace(" ", "")),
     state(

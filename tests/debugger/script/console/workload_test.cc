@@ -102,7 +102,9 @@ TEST(SlowWatches, SmallBuffersBelongToTheWatchThatOpensTheStream) {
   TestConsole console = elected();
   console.run("watch a --small-buffers\nwatch b --with w1\nrepeat 20 put b %\nrun 1s");
   console.run("expect w2.events == 20");
-  EXPECT_TRUE(has(console.error("watch c --with w1 --small-buffers"), "belong to the stream"));
+  const auto refused = parse_command_text("", "watch c --with w1 --small-buffers");
+  ASSERT_FALSE(refused);
+  EXPECT_TRUE(has(refused.error().detail, "belong to the stream"));
 }
 
 TEST(Compactions, TheCompactCommandCanCrashAMemberBetweenTwoBatches) {

@@ -33,15 +33,15 @@ Result<client::ClientCommand> begin_watch(const Arguments& arguments) {
   out.needs_leader = arguments.is_on("--require-leader");
   out.shares = arguments.text("--with");
   out.small_buffers = arguments.is_on("--small-buffers");
-  if (out.small_buffers && !out.shares.empty()) {
-    return fail(Errc::InvalidArgument,
-                "--small-buffers cannot be combined with --with, because the buffers belong to the "
-                "stream. Give it to the watch that opens the stream");
-  }
   return out;
 }
 
 Result<void> check_watch(const Arguments& arguments) {
+  if (arguments.is_on("--small-buffers") && arguments.has("--with")) {
+    return fail(Errc::InvalidArgument,
+                "--small-buffers cannot be combined with --with, because the buffers belong to the "
+                "stream. Give it to the watch that opens the stream");
+  }
   const auto keys = keys_of(arguments);
   return keys ? Result<void>() : fail(keys.error());
 }

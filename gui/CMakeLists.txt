@@ -35,7 +35,7 @@ add_library(orrery_gui STATIC
   qt/window/recent_work.cc qt/window/run_controls.cc qt/window/saved_settings.cc qt/window/session_notices.cc
   qt/window/window_view.cc qt/window/menus.cc qt/window/edit_menu.cc qt/window/file_menu.cc qt/window/help_menu.cc
   qt/window/run_menu.cc qt/window/view_menu.cc
-  qt/command_line.cc qt/last_scenario.cc qt/main_window.cc qt/open_dialog.cc qt/render.cc qt/classroom_client.cc)
+  qt/command_line.cc qt/last_scenario.cc qt/window/main_window.cc qt/window/open_dialog.cc qt/render.cc qt/classroom_client.cc)
 file(READ ${PROJECT_SOURCE_DIR}/docs/figures/start.figure start_figure)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/figures/start.figure classroom/page/orrery.svg)
 configure_file(qt/start_page/start_figure_source.h.in ${PROJECT_BINARY_DIR}/generated/start_figure_source.h @ONLY)
@@ -44,7 +44,7 @@ configure_file(qt/desktop/window_icon.h.in ${PROJECT_BINARY_DIR}/generated/windo
 # The headers with Q_OBJECT. AUTOMOC would find them itself, but parses all that they include, and adds a unit.
 qt6_wrap_cpp(meta_objects
   qt/code_editor/code_card.h qt/code_editor/code_editor.h qt/controls/button.h qt/dock/dock_area.h qt/dock/panel_stack.h
-  qt/lab_guide/answer_reveal.h qt/lab_guide/guide.h qt/lab_guide/question.h qt/open_dialog.h qt/pages/result_page.h
+  qt/lab_guide/answer_reveal.h qt/lab_guide/guide.h qt/lab_guide/question.h qt/window/open_dialog.h qt/pages/result_page.h
   qt/pages/violation_banner.h qt/panels/prompt_line.h qt/panels/inspector_panel.h qt/panels/picture_panel.h
   qt/reports/history_page.h qt/session/player.h qt/session/session.h
   qt/session/world_server.h qt/shell/headline.h qt/shell/search_box.h qt/shell/shell.h qt/shell/timeline_bar.h

@@ -12,7 +12,7 @@
 #include <QTimer>
 
 #include "base/result.h"
-#include "gui/qt/main_window.h"
+#include "gui/qt/window/main_window.h"
 
 namespace orrery::gui {
 

@@ -3,8 +3,8 @@
 #include <QFile>
 #include <QTimer>
 
-#include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/window/main_window.h"
 #include "platform/files.h"
 #include "script/console/release_options.h"
 #include "script/console/shell/shell_operators.h"

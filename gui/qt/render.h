@@ -9,7 +9,7 @@
 #include <QString>
 
 #include "base/result.h"
-#include "gui/qt/main_window.h"
+#include "gui/qt/window/main_window.h"
 
 namespace orrery::gui {
 

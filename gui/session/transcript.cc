@@ -21,7 +21,7 @@ bool is_request_for_data(const script::CommandBody& command, bool lists_results)
 
 }  // namespace
 
-// The panels show what a command that advances the run did, and so the events that watches print meanwhile open nothing.
+// The panels show what a command that advances the run did, so the events that watches print meanwhile open nothing.
 OutputNeed Transcript::output_need(bool lists_results) const {
   constexpr std::size_t kShortAnswer = 2;  // units: lines
   const bool is_refused = !error_message_.empty();

@@ -16,10 +16,10 @@
 #include <benchmark/benchmark.h>
 
 #include "base/text.h"
-#include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/window/main_window.h"
 #include "gui/scene/base/animation.h"
 #include "tests/gui/application.h"
 

@@ -12,13 +12,13 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/qt/main_window.h"
 #include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
+#include "gui/qt/window/main_window.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui::testing {
@@ -57,6 +57,8 @@ class WindowDriver {
   }
 
   void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
+    // A window manager does this when a dialog closes. Shortcuts work only in the active window.
+    if (QApplication::activeWindow() == nullptr) window_->activateWindow(), settle();
     QWidget* focus = QApplication::activePopupWidget();
     if (focus == nullptr) focus = QApplication::focusWidget();
     QTest::keyClick(focus != nullptr ? focus : window_.get(), key, modifiers);

@@ -176,7 +176,10 @@ void AnswerReveal::finish() {
 
 // A key or click ends the animation and does nothing else, unless it is part of a command for the console.
 bool AnswerReveal::eventFilter(QObject* watched, QEvent* event) {
-  if (event->type() != QEvent::KeyPress && event->type() != QEvent::MouseButtonPress) return false;
+  const bool may_be_shortcut = event->type() == QEvent::ShortcutOverride;
+  const bool is_press =
+      event->type() == QEvent::KeyPress || event->type() == QEvent::MouseButtonPress;
+  if (!is_press && !may_be_shortcut) return false;
   // Otherwise the Ctrl of Ctrl+Enter would end the animation, and its Enter would skip the verdict.
   const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
   if (key >= Qt::Key_Shift && key <= Qt::Key_Alt) return false;
@@ -189,6 +192,7 @@ bool AnswerReveal::eventFilter(QObject* watched, QEvent* event) {
   // A panel may have a window of its own, beside the main one.
   const QWidget* beside = guide_->window()->parentWidget();
   if (!is_in(guide_->window()) && (beside == nullptr || !is_in(beside->window()))) return false;
+  if (may_be_shortcut) return event->accept(), true;  // so that it arrives as a key press
   finish();
   const QString typed =
       event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->text() : QString();

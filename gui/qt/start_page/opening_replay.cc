@@ -29,7 +29,9 @@ class OpeningReplay : public QObject {
   bool eventFilter(QObject* watched, QEvent* event) override {
     const bool is_click =
         event->type() == QEvent::MouseButtonPress && watched->isWidgetType() && watched != pause_;
-    if (is_click || event->type() == QEvent::KeyPress) player_->stop();
+    const bool is_key =
+        event->type() == QEvent::KeyPress || event->type() == QEvent::ShortcutOverride;
+    if (is_click || is_key) player_->stop();
     return false;
   }
 

@@ -1,5 +1,5 @@
 // Defines the Edit menu.
-#include "gui/qt/main_window.h"
+#include "gui/qt/window/main_window.h"
 #include "gui/qt/window/window_commands.h"
 #include "gui/session/scenario_panels.h"
 

@@ -1,8 +1,8 @@
 // Defines the File menu.
 #include <algorithm>
 
-#include "gui/qt/main_window.h"
 #include "gui/qt/start_page/bug_gallery.h"
+#include "gui/qt/window/main_window.h"
 #include "gui/qt/window/window_commands.h"
 #include "platform/user_directories.h"
 

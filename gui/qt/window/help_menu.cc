@@ -4,12 +4,12 @@
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
-#include "gui/qt/main_window.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/start_page/story_page.h"
+#include "gui/qt/window/main_window.h"
 #include "gui/qt/window/window_commands.h"
 #include "gui/scene/views/panel_help.h"
 

@@ -5,10 +5,10 @@
 #include <QFileInfo>
 
 #include "course/bug_catalog/story_files.h"
-#include "gui/qt/open_dialog.h"
 #include "gui/qt/start_page/book_page.h"
 #include "gui/qt/start_page/opening_replay.h"
 #include "gui/qt/start_page/story_page.h"
+#include "gui/qt/window/open_dialog.h"
 #include "gui/session/explainer.h"
 #include "gui/session/figure/story.h"
 

@@ -1,5 +1,5 @@
 // Defines the Run menu.
-#include "gui/qt/main_window.h"
+#include "gui/qt/window/main_window.h"
 #include "gui/qt/window/window_commands.h"
 #include "script/console/syntax/command_table.h"
 

@@ -1,6 +1,6 @@
 #include "gui/qt/window/saved_settings.h"
 
-#include "gui/qt/main_window.h"
+#include "gui/qt/window/main_window.h"
 
 namespace orrery::gui {
 

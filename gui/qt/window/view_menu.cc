@@ -1,5 +1,5 @@
 // Defines the View menu.
-#include "gui/qt/main_window.h"
+#include "gui/qt/window/main_window.h"
 #include "gui/qt/window/window_commands.h"
 
 namespace orrery::gui {

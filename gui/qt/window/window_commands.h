@@ -1,4 +1,5 @@
 // The commands of the menu bar, one menu to a file. They use only what MainWindow offers to anyone.
+//   in: file_menu.cc, edit_menu.cc, run_menu.cc, view_menu.cc, help_menu.cc
 #pragma once
 
 #include "gui/qt/window/menus.h"

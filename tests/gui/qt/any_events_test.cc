@@ -29,8 +29,8 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/window/main_window.h"
 #include "script/console/syntax/command_table.h"
 #include "tests/base/random_numbers.h"
 #include "tests/gui/application.h"

@@ -11,8 +11,8 @@
 #include <gtest/gtest.h>
 
 #include "explain/narration/why/why.h"
-#include "gui/qt/main_window.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/window/main_window.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {

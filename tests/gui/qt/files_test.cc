@@ -13,9 +13,9 @@
 #include <gtest/gtest.h>
 
 #include "exporter/formats.h"
-#include "gui/qt/open_dialog.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/render.h"
+#include "gui/qt/window/open_dialog.h"
 #include "platform/data_dir.h"
 #include "real_etcd/importer/import_cluster.h"
 #include "tests/gui/hands.h"

@@ -11,10 +11,10 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/lab_guide/lab_panel.h"
-#include "gui/qt/main_window.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/window/main_window.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {

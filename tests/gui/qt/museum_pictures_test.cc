@@ -7,9 +7,9 @@
 #include <QTableView>
 #include <gtest/gtest.h>
 
-#include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/window/main_window.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {

@@ -7,9 +7,9 @@
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
 
-#include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/start_page/bug_gallery.h"
+#include "gui/qt/window/main_window.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "platform/files.h"
 #include "tests/gui/application.h"

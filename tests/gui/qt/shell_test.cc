@@ -77,7 +77,7 @@ TEST(Menus, EachOfTheFiveMenusHasItsExpectedEntries) {
 TEST(Menus, SteppingFromTheStartPageSwitchesToTheOverview) {
   WindowDriver driver;
   for (QAction* action : menu_of(driver.window(), u"Run"_s)->actions()) {
-    if (action->text().startsWith(u"Step\t"_s)) action->trigger();
+    if (plain_label(action) == u"Step"_s) action->trigger();
   }
   EXPECT_GT(driver.session().position(), 0U);
   EXPECT_EQ(driver.window().view(), WindowView::Overview);

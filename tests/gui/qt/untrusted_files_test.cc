@@ -7,9 +7,9 @@
 #include <QTimer>
 #include <gtest/gtest.h>
 
-#include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/session/session.h"
+#include "gui/qt/window/main_window.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "tests/gui/application.h"

@@ -8,13 +8,13 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/lab_guide/lab_panel.h"
-#include "gui/qt/main_window.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/qt/render.h"
 #include "gui/qt/shell/timeline_bar.h"
+#include "gui/qt/window/main_window.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {

@@ -273,7 +273,7 @@ TEST_F(WhyInTheWindow, ARemedyOpensSideBySideStaysThereAndBecomesABranch) {
 
 TEST_F(WhyInTheWindow, ASelectedWatcherIsTheTopicAndItsSilenceLeadsToThePartition) {
   time_out_a_put();
-  on_.type("watch /registry/nodes/node-1 --endpoints=n3 &|run 100ms");
+  on_.type("watch /registry/nodes/node-1 --endpoints=n3 --require-leader=false &|run 100ms");
   on_.type("put /registry/nodes/node-1 v12 --endpoints=n2");
   click("events", "watch /registry/nodes/node-1");
   ask();
@@ -367,7 +367,7 @@ TEST_F(WhyInTheWindow, TheConsoleNamesTheFaultyLineOfAMuseumScript) {
 
 TEST_F(WhyInTheWindow, AStarvedWatcherIsCalledStarvedInEvents) {
   time_out_a_put();
-  on_.type("watch /registry/nodes/node-1 --endpoints=n3 &|run 100ms");
+  on_.type("watch /registry/nodes/node-1 --endpoints=n3 --require-leader=false &|run 100ms");
   on_.type("put /registry/nodes/node-1 v12 --endpoints=n2");
   finish();
   EXPECT_THAT(shown("events"), ContainsRegex("watch /registry/nodes/node-1[^\n]*; starved"));

@@ -120,7 +120,7 @@ Forwarding forward(Context& context, std::uint64_t no, HandlerLane& handler, Lea
     return Forwarding::Waits;
   }
   if (is_request_open(context, wait)) {
-    wait.was_hanging = context.has_correction(Correction::ForwardingDialsLeader);
+    if (context.has_correction(Correction::ForwardingDialsLeader)) wait.was_hanging = true;
     wait.retry_at = std::min(context.now() + kAskAgain.value(), handler.deadline);
     return Forwarding::Waits;
   }

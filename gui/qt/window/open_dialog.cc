@@ -1,4 +1,4 @@
-#include "gui/qt/open_dialog.h"
+#include "gui/qt/window/open_dialog.h"
 
 #include <QDialogButtonBox>
 #include <QDir>

@@ -1,4 +1,4 @@
-#include "gui/qt/main_window.h"
+#include "gui/qt/window/main_window.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Plays the same random schedules on this build and on an earlier commit, and compares the digest after every step.
 
-Use it after a change to core/cluster that should change no behavior. The first use builds the earlier commit.
+Use it after a change to core/cluster that should change no behavior. The first use builds the earlier commit,
+which needs libexpected-dev.
 Exit status: 0 no difference; 1 a difference; 2 a program could not be built or run.
 """
 

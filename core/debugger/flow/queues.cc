@@ -180,8 +180,11 @@ class MemberQueues {
              [](const auto& job) { return job.revision; });
     add_jobs(Queue::SnapshotJobs, LaneKind::Snapshot, memory_.snapshot.jobs,
              [](const auto& job) { return job->snapshot.index.value(); });
+    // Each sender numbers its own transfers, and begins again when it restarts.
     add_jobs(Queue::ReceivedSnapshots, LaneKind::SnapReceive, memory_.snap_receive.queue,
-             [](const auto& job) { return job->post->transfer; });
+             [](const auto& job) {
+               return combine(job->post->transfer, digest_of(job->post->message));
+             });
     if (runs(LaneKind::Apply) && is_at_merge()) return add_snapshots_to_send(1);
     add_snapshots_to_send(0);
   }

@@ -100,7 +100,8 @@ bool is_queued(const sim::World& world, const flow::WorkItem& item, const flow::
 class RandomStepping : public testing::TestWithParam<std::uint64_t> {
  protected:
   void expect_same_item(const flow::WorkItem& item, std::size_t put, std::size_t taken) {
-    SCOPED_TRACE(text("{} from step {} to {}", to_text(item), put, taken));
+    SCOPED_TRACE(text("{} from step {} ({}) to {} ({})", to_text(item), put,
+                      to_text(run_.flow().action(put)), taken, to_text(run_.flow().action(taken))));
     const auto around = [&](std::size_t step) {
       const sim::World before = run_.flow().world_at(step - 1);
       flow::QueueScope scope = flow::scope_of(before, run_.flow().action(step));

@@ -9,7 +9,7 @@ const { Etcd3 } = require('etcd3');
 const [, , endpoint, authority] = process.argv;
 const credentials = { rootCertificate: readFileSync(authority) };
 const client = (username, password) => new Etcd3({
-  hosts: `https://${endpoint}`, credentials, ...(username && { auth: { username, password } }),
+  hosts: `https://${endpoint.replace('127.0.0.1', 'localhost')}`, credentials, ...(username && { auth: { username, password } }),
 });
 
 async function main() {

@@ -1,6 +1,7 @@
 #include "debugger/flow/queues.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 #include <utility>
 
@@ -171,8 +172,11 @@ class MemberQueues {
   // A lane keeps its job at the front of the queue while it works on it.
   template <class Jobs, class IdOf>
   void add_jobs(Queue queue, LaneKind taker, const Jobs& jobs, const IdOf& id_of) {
-    for (std::size_t i = is_at_work(memory_, {.kind = taker}) ? 1 : 0; i < jobs.size(); ++i)
-      add(queue, 0, static_cast<std::uint64_t>(id_of(jobs[i])));
+    std::map<std::uint64_t, std::uint64_t> copies;  // the same job can be queued twice
+    for (std::size_t i = is_at_work(memory_, {.kind = taker}) ? 1 : 0; i < jobs.size(); ++i) {
+      const auto id = static_cast<std::uint64_t>(id_of(jobs[i]));
+      add(queue, copies[id]++, id);
+    }
   }
 
   void read_jobs() {

@@ -4,6 +4,7 @@
 #include "base/strings/split.h"
 #include "explain/intervention.h"
 #include "explain/state_names.h"
+#include "sim/invariants/world_checks.h"
 #include "tests/debugger/explain/explained_run.h"
 
 namespace orrery::explain::testing {
@@ -27,7 +28,10 @@ std::string source_line(const WhyLink& link) {
 }
 
 bool violates(const sim::Timeline& timeline, const std::string& invariant) {
-  return ask_why(timeline, ViolationTopic{invariant}).has_value();
+  if (ask_why(timeline, ViolationTopic{invariant})) return true;
+  // A run checks these invariants only at rest, which a request without a response prevents.
+  const Violations of_state = invariants::WorldChecks().run_violations(timeline.world(), Index(0));
+  return std::ranges::count(of_state, invariant, &Violation::invariant) > 0;
 }
 
 void expect_plain_words(const WhyAnswer& answer) {

@@ -35,11 +35,13 @@ std::string text_of_rows(const QAbstractItemModel& model, const QModelIndex& par
 }
 
 // All pictures get the same size, because a lab's guide takes room that the saved run's window does not lose.
+void give_common_size(PicturePanel& panel) {
+  panel.viewport()->setFixedSize(QSize(700, 400));
+  panel.stale();
+}
+
 std::string text_of_picture(PicturePanel& panel) {
-  if (const QSize size(700, 400); panel.viewport()->size() != size) {
-    panel.viewport()->setFixedSize(size);
-    panel.stale();
-  }
+  if (panel.viewport()->size() != QSize(700, 400)) give_common_size(panel);
   std::string out = panel.picture().subtitle + "\n" + panel.picture().text_twin();
   for (const Shape& shape : panel.picture().shapes) {
     if (!shape.text.empty()) out += "\n" + shape.text;
@@ -65,6 +67,11 @@ std::map<QString, std::string> texts_on_screen(testing::WindowDriver& user) {
             .at(user.session().timeline().branch() == 0 ? user.session().branches().size() - 1 : 0)
             .name));
   shell.leave_overlay();
+  // The previews show these views, which must therefore have their size first.
+  for (const char* name : {"cluster", "raft-logs", "revisions", "watchers", "interval-tree"}) {
+    auto& view = *qobject_cast<PicturePanel*>(shell.panel(q(name)));
+    if (view.viewport()->maximumSize() != QSize(700, 400)) give_common_size(view);
+  }
   for (const QString& name : shell.panel_names()) {
     QWidget* panel = shell.panel(name);
     // A run whose commands tell its steps is saved without its lines, so `expect` and `repeat` come back otherwise.

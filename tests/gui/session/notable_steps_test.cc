@@ -87,7 +87,8 @@ TEST(TimelineMarkers, AreCompletedAfterLongWorkThatDoesNotMoveTheCursor) {
   HeadlessController controller;
   controller.type("step 5000");
   ASSERT_LT(controller.branch_summary().ranks().size(), 5'000U);
-  controller.work("saving", [&](const ProgressCallback& /*progress*/) { controller.run_deferred(); });
+  controller.work("saving",
+                  [&](const ProgressCallback& /*progress*/) { controller.run_deferred(); });
   while (controller.run_deferred()) {
   }
   EXPECT_EQ(controller.branch_summary().ranks().size(), 5'000U);

@@ -39,7 +39,7 @@ std::optional<std::string_view> cluster_in(std::string_view line) {
 // Replaces the seed of a line such as "cluster 3 --seed 1" with one derived from it.
 std::string with_seed(std::string line, std::uint64_t seed) {
   const auto other = [&](std::uint64_t old) {
-    return std::to_string(1 + below(combine(seed, old), 1'000'000));
+    return std::to_string(1 + below(orrery::combine(seed, old), 1'000'000));
   };
   const std::size_t flag = line.find(kSeedFlag);
   if (flag == std::string::npos) return line + text(" --seed {}", other(1));
@@ -94,8 +94,8 @@ void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std:
   std::vector<std::string> original;
   if (is_reworded) original = script::original_wording(lines[end]);
   // The original wording seeds the order, so that a numbered answer keeps its meaning.
-  const Rng rng(
-      combine(seed, digest_bytes(is_reworded ? "ask " + original.front() : lines[question])));
+  const Rng rng(orrery::combine(
+      seed, digest_bytes(is_reworded ? "ask " + original.front() : lines[question])));
   Rng(rng).shuffle(choices);
   if (original.size() != choices.size() + 1) return;
   Rng(rng).shuffle(std::span(original).subspan(1));
@@ -192,7 +192,7 @@ Variation variation_for(const std::string& file, std::string_view student, std::
   if (model <= server::server_model_of("0.4.3") && bytes->contains('\0')) return {};
   const std::vector<script::SourceLine> lines = all_lines(file, *bytes);
   for (std::uint64_t attempt = 0; attempt < kMaxTries; ++attempt) {
-    Variation out{.seed = combine(digest_bytes(student), attempt), .replacements = {}};
+    Variation out{.seed = orrery::combine(digest_bytes(student), attempt), .replacements = {}};
     Rng rng(out.seed);
     choose_replacements(lines, rng, out);
     // The last attempts keep the members' names, which may appear in IDs and addresses.

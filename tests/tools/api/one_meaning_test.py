@@ -31,7 +31,8 @@ def killed_lock(pick, name):
 
 def ended_election(pick, name):
     elect = request(pick, f"elect {name} v --name={name} --ttl=600")
-    return [*elect, f"cancel {name}", *result("leader.keys")]
+    # A follower may respond before the leader has applied the entry.
+    return [*elect, f"cancel {name}", "settle quorum", *result("leader.keys")]
 
 
 def isolated_watch(pick, name):

@@ -77,9 +77,7 @@ struct Capabilities {
     return out;
   }
 
-  bool user_confirms(const std::string& question) const {
-    return confirms && confirms(question);
-  }
+  bool user_confirms(const std::string& question) const { return confirms && confirms(question); }
 
   // What a script gets that is opened by a command with these capabilities.
   Capabilities for_opened_file() const {

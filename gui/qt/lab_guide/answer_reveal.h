@@ -21,7 +21,7 @@ struct AnsweredQuestion {
   std::string typed = {};    // the answer to a question without choices
 
   bool is_right() const;
-  QString text() const;                 // the reader's
+  QString text() const;  // the reader's
 };
 
 // The positions at which the animation pauses, including the end. There are fewer than `max_stops`, to keep it short.

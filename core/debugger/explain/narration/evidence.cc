@@ -48,6 +48,8 @@ class EvidenceCollector {
   Evidence collect() {
     for (const std::string_view placeholder : kNamingPlaceholders)
       add_named_in(word(placeholder), step_.after, out_);
+    // A watcher's name is the user's text.
+    if (says("{w}")) add_named_in(values_.fill("{c}"), step_.after, out_);
     add_entries();
     add_store_items();
     add_watcher();

@@ -3,6 +3,7 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/sentence_conditions.h"
 #include "explain/narration/state_change.h"
+#include "explain/narration/watcher_owners.h"
 
 namespace orrery::narration {
 namespace {
@@ -27,12 +28,16 @@ std::optional<WatcherKey> served(const StepScene& s) {
   return retries ? std::optional(s.was->victims.round.to_try.begin()->first) : std::nullopt;
 }
 
-// Sets {c} to the watcher's client, and {watcher} for the evidence. Returns false if there is no watcher.
+// Sets {c} to the watcher's client, {w} to its name, and {watcher} for the evidence. Returns false if there is no
+// watcher.
 bool names_owner(const StepScene& s, const std::optional<WatcherKey>& watcher_key,
                  SentenceValues& v) {
   if (!watcher_key) return false;
   const server::StreamLane* stream = s.is->streams.find(watcher_key->stream.value());
-  v.set("c", stream == nullptr ? "a client" : server::to_text(stream->client));
+  const std::string client = stream == nullptr ? "a client" : server::to_text(stream->client);
+  const WatcherOwner owner = WatcherOwners(s.after, s.member).find(*watcher_key);
+  v.set("c", client);
+  v.set("w", client + "'s watcher" + (owner.is_named ? " " + cut(owner.name) : ""));
   v.set("watcher", watch::to_text(*watcher_key));
   if (stream != nullptr) v.about().client = stream->client.no;
   return true;
@@ -187,28 +192,28 @@ constexpr auto kWatchOutcomeRows = std::to_array<SentenceTemplate>({
                "{c} gave no start revision, so the watch starts with the next write.",
                "A synced watcher is up to date: it is notified as part of each write."}),
     {"waits-aside", kStory, kLost, becomes_victim,
-     "{c}'s watch channel is full, so its watcher moves from {group} to victims (blocked).",
+     "{w} moves from {group} to victims (blocked): its channel is full.",
      "{c} reads too slowly, so the channel of its watch stream has no room for more events.",
      "A victim is a watcher whose channel is full. etcd retries it later instead of making writes "
      "wait."},
     {"wants-compacted", kStory, kLost, wants_compacted,
-     "{c}'s watcher needs revision {rev}, which has been compacted.",
+     "{w} needs revision {rev}, which has been compacted.",
      "Compaction discarded that history before the watcher had caught up.",
      "A watcher cannot catch up across a compaction, so it is canceled."},
     {"events-ready-first", kStory, kNeutral, events_ready_first,
-     "{n} queues the event of revision {rev} for {c}'s synced watcher.",
+     "{n} queues the event of revision {rev} for {w}, which is synced.",
      "{c} watches a key that revision {rev} changes. Synced watchers are notified inside the write "
      "transaction, before readers see the revision.",
      "Synced watchers are notified during the write, before readers can see the new revision."},
     otherwise(
         {"events-ready", kStory, kNeutral, events_ready,
-         "{n} queues events up to revision {rev} for {c}'s watcher.",
+         "{n} queues events up to revision {rev} for {w}.",
          "{c} watches a key that revision {rev} changed, and has not received that event yet."}),
-    {"caught-up", kStory, kSafe, caught_up, "{c}'s watcher moves from {group} to synced.",
+    {"caught-up", kStory, kSafe, caught_up, "{w} moves from {group} to synced.",
      "The watcher's catch-up has reached the current revision.",
      "A synced watcher is notified as part of each write, without a history scan."},
     {"missed-meanwhile", kStory, kNeutral, missed_meanwhile,
-     "{c}'s watcher moves from victims to unsynced: it missed writes while it was blocked.",
+     "{w} moves from victims to unsynced: it missed writes while blocked.",
      "The watcher's pending events are now in its channel, but the store has newer revisions.",
      "An unsynced watcher is behind: it catches up from the store's history."},
     {"releases-readers", kStory, kSafe, releases_readers,

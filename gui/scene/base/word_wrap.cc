@@ -1,16 +1,25 @@
 #include "gui/scene/base/word_wrap.h"
 
+#include <utility>
+
 #include "base/strings/split.h"
 #include "gui/scene/base/utf8_text.h"
 
 namespace orrery::scene {
 namespace {
 
+constexpr std::size_t kLettersOfAShortLine = 64;
+
 // As many letters as fit, at least one.
 std::string_view fitting(const TextMeasurer& measurer, std::string_view text, Face face,
                          double width) {
+  // The bound grows from below, so that a line costs the same however much text follows it.
   std::size_t least = 1;
-  std::size_t high = letters(text);
+  std::size_t high = kLettersOfAShortLine;
+  while (first_letters(text, high).size() < text.size() &&
+         measurer.width(first_letters(text, high), face) <= width)
+    least = std::exchange(high, 2 * high);
+  high = letters(first_letters(text, high));
   while (least < high) {
     const std::size_t middle = (least + high + 1) / 2;
     if (measurer.width(first_letters(text, middle), face) <= width) {

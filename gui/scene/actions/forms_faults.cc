@@ -98,6 +98,10 @@ void partition_fields(const FormContext& context, Form& form) {
                   .options = {{"both", "In both directions"},
                               {"out", "From A to B only"},
                               {"in", "From B to A only"}}},
+                 {.name = "silent",
+                  .label = "Drop packets silently",
+                  .kind = FieldKind::Toggle,
+                  .hint = "Connections stay open, so TCP delivers their messages after the heal"},
                  duration_field("heal", "Heal it")};
 }
 
@@ -122,7 +126,8 @@ FormLines partition_lines(FormReader& read) {
   if (is_one_way && !rest.empty()) {
     read.reject("second", "a one-way partition needs every member in group A or B");
   }
-  const std::string duration = duration_suffix(read, "heal");
+  const std::string duration =
+      (read.is_on("silent") ? " --silent" : "") + duration_suffix(read, "heal");
   // It must mean the same after the scenario gets more members.
   if (isolates && !is_one_way) return {"partition " + joined(first, " ") + duration};
   // The command drops what the first group sends.

@@ -289,8 +289,9 @@ void compact_fields(const FormContext& context, Form& form) {
                  {.name = "batch",
                   .label = "Batch size",
                   .kind = FieldKind::Number,
-                  .placeholder = text("{}, or 1 if the crash needs it",
-                                      context.world.config().settings.compaction.batch),
+                  .placeholder = text(
+                      "{}{}", context.world.config().settings.compaction.batch,
+                      may_set_batch_limit(context.world) ? ", or 1 if the crash needs it" : ""),
                   .hint = "The number of records that a compaction visits per backend transaction. "
                           "It can be changed only before the first compaction."}};
   // A partitioned member would never apply the compaction, so being selected does not propose it.
@@ -312,6 +313,15 @@ std::string batch_limit_for(FormReader& read, const std::string& point, std::int
   const std::int64_t limit =
       whole_number<std::int64_t>(typed).value_or(world.config().settings.compaction.batch);
   const std::string why = why_missed(world, revision, limit, point);
+  const bool needs_other_limit =
+      limit != world.config().settings.compaction.batch ||
+      (!why.empty() && typed.empty() && why_missed(world, revision, 1, point).empty());
+  if (needs_other_limit && !may_set_batch_limit(world)) {
+    read.reject("batch", text("the members have compacted with {} already; in Scenario, add "
+                              "--compaction-batch-limit={} to the line `cluster`",
+                              world.config().settings.compaction.batch, typed.empty() ? 1 : limit));
+    return {};
+  }
   if (why.empty()) return typed;
   if (typed.empty() && is_reached_in_batches_of_one(world, revision, point)) return "1";
   read.reject("point", why);

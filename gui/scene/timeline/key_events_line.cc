@@ -51,6 +51,11 @@ struct FaultGroup {
     const auto lost = std::ranges::find(faults, narration::Tone::Lost, &narration::Landmark::tone);
     return lost == faults.end() ? faults.front() : *lost;
   }
+  // The count stands beside that fault's icon and label, so it must not include others, such as the restart.
+  std::size_t count() const {
+    return static_cast<std::size_t>(
+        std::ranges::count(faults, worst().kind, &narration::Landmark::kind));
+  }
 };
 
 // Faults, and the other positions around the center, get room of their own. What lies farther away shares one stretch.
@@ -391,13 +396,13 @@ class LandmarkPainter {
   }
 
   static std::string count_of(const FaultGroup& group) {
-    return group.faults.size() == 1 ? "" : text("\u00d7{}", group.faults.size());
+    return group.count() == 1 ? "" : text("\u00d7{}", group.count());
   }
 
   // From the center of the group's icon to the end of its count.
   double reach_of(const FaultGroup& group) const {
     return 7 * factor_ +
-           (group.faults.size() == 1 ? 0 : measurer_.width(count_of(group), Face::SmallStrong) + 2);
+           (group.count() == 1 ? 0 : measurer_.width(count_of(group), Face::SmallStrong) + 2);
   }
 
   std::vector<FaultGroup> group_faults() const {

@@ -23,6 +23,8 @@ unmet_need() {
 
 test_one_meaning() { ORRERY_SCENARIOS=300 test_release -R '^OneMeaning\.'; }
 
+test_comparisons() { ORRERY_SCENARIOS=500 test_release -R '^Comparisons\.'; }
+
 orrery=$root/build/bin/orrery stock=$root/tests/stock
 row sweeps ci - "the other cases of the wide sweeps (tests/sweeps/sweeps.cmake), and a short comparison with Debian's etcd" \
   test_release -L '^sweep$'
@@ -44,6 +46,8 @@ row search nightly - "finds of the search have their symptom and lack it in a co
   sample --count "$root/tests/tools/search/outcomes/search_check.py" "$orrery" controls
 row meaning nightly - "300 generated scenarios give the same results in a script, a lab, the prompt, the C++ API and --control" \
   test_one_meaning
+row compared nightly - "in 500 generated runs, each comparison that a headline states agrees with the run, and its view draws it" \
+  test_comparisons
 row hidden full - "the search shows the mechanism of a hidden fault in 80 of 100 scenarios" \
   "$root/tests/tools/search/outcomes/search_check.py" "$orrery" hidden
 row lines full - "the calls, lines and values that the debugger records are those that gcov and gdb find without probes" test_lines

@@ -20,10 +20,13 @@ orrery_library(scene SOURCES
   cluster/fault_lines.cc
   actions/failpoint_options.cc actions/form_memory.cc queries/plain_terms.cc
   base/canvas.cc queries/entry_effects.cc debugger/folded_tree.cc
-  debugger/interval_tree_view.cc debugger/key_axis.cc base/key_labels.cc debugger/log_window.cc
+  debugger/interval_tree_view.cc base/key_labels.cc debugger/log_window.cc
   queries/member_status.cc debugger/raft_logs_view.cc debugger/revision_window.cc debugger/revisions_view.cc
   debugger/selection_links.cc debugger/tree_lookup.cc debugger/watcher_groups_view.cc debugger/watcher_list.cc
-  debugger/watcher_cards.cc
+  debugger/revision_axis.cc debugger/watcher_events.cc debugger/watcher_status.cc debugger/watcher_track.cc
+  debugger/log_verdicts.cc debugger/record_notes.cc debugger/range_rows.cc debugger/single_key_map.cc
+  comparisons/comparison.cc comparisons/comparison_text.cc comparisons/log_comparisons.cc comparisons/store_comparisons.cc
+  comparisons/watch_comparisons.cc
   source/code_view.cc source/counterexample_view.cc source/rule_list_view.cc source/source_workspace.cc
   source/calls_view.cc source/code_heading.cc source/values_view.cc source/line_navigator.cc
   queries/last_change.cc source/line_stepper.cc source/function_call_view.cc

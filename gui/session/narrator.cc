@@ -12,6 +12,7 @@
 #include "gui/session/explainer.h"
 #include "gui/session/main_event.h"
 #include "gui/session/scenario_panels.h"
+#include "gui/session/view_steps.h"
 #include "gui/session/waiting.h"
 #include "script/console/debugger/line_session.h"
 #include "sim/world_lookups.h"
@@ -81,6 +82,7 @@ void Narrator::narrate_again() {
 const CursorNarration& Narrator::cursor_narration() const {
   if (cursor_narration_) return *cursor_narration_;
   CursorNarration& out = cursor_narration_.emplace(narrate_cursor());
+  if (out.comparison && host_.lab_player().hides_commit()) out.telling.sentence.why.clear();
   if (stepped_events_ > 1U && host_.explainer().headline_link() == nullptr) {
     out.telling.sentence.why =
         text("This is the last of {} such events in a row.", *stepped_events_);
@@ -201,8 +203,9 @@ CursorNarration Narrator::narrate_step_alone() const {
       detail_ == scene::StepGranularity::Change &&
       host_.branch_summary().changes().has_change_at(host_.position()) &&
       host_.branch_summary().ranks()[host_.position() - 1] > narration::Rank::Story;
+  const bool is_exact = is_at_minor_change || stepped_view(detail_).has_value();
   return narration_at_cursor(host_.timeline(), host_.branch_summary(),
-                             is_at_minor_change ? narration::Rank::Quiet : limit_of(detail_));
+                             is_exact ? narration::Rank::Quiet : limit_of(detail_));
 }
 
 std::string Narrator::headline_moment() const {

@@ -21,6 +21,7 @@ constexpr std::array kActionForms{
     ActionForm{"scenario line", "line top"},
     ActionForm{"scenario insert", "line below"},
     ActionForm{"scenario drag", "line phase onto top across"},
+    ActionForm{"scenario crash", "member begin revision"},
     ActionForm{"scenario fix", "draft", true},
     ActionForm{"scenario add", "", true},
     ActionForm{"scenario paste", "", true},

@@ -127,14 +127,14 @@ LayoutCover cover_with_answer(const LayoutSpec& layout, std::string_view panel) 
 
 // Between Scenario and the window's edge there is room for two of a link's views. The headline links to its code.
 LayoutCover cover_with_link(const std::vector<std::string>& featured) {
-  LayoutNode views{.kind = LayoutNode::Kind::Column, .share = 4};
+  LayoutNode views{.kind = LayoutNode::Kind::Column, .share = 1};
   for (const std::string& name : featured) {
     if (views.parts.empty() || (views.parts.size() == 1 && name != "source"))
       views.parts.push_back({.panels = {name}});
   }
   const std::string why(kWhyPanel);
   const LayoutNode root{.kind = LayoutNode::Kind::Row,
-                        .parts = {{.share = 3, .panels = {why}}, views}};
+                        .parts = {{.share = 1, .panels = {why}}, views}};
   return {.root = root, .answer = why};
 }
 
@@ -196,9 +196,12 @@ LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
                                                     : out;
   }
   if (!is_listed(featured, kSideBySidePanel) && has_room_for_large_why(controller, layout)) {
-    // A story needs its width, and its rows must stay under the pointer. The previews follow the chosen row.
-    const bool needs_no_views = featured.empty() || why.model().shown_story() != nullptr;
-    return needs_no_views ? cover_with_answer(layout, kWhyPanel) : cover_with_link(featured);
+    // A story's rows must stay under the pointer, so its width does not depend on the chosen one.
+    const bool has_own_views = !featured.empty() && why.model().shown_story() == nullptr;
+    if (has_own_views) return cover_with_link(featured);
+    if (layout.name != "debugger") return cover_with_answer(layout, kWhyPanel);
+    const std::string view = view_to_enlarge(controller);
+    return cover_with_link({view.empty() ? "cluster" : view});
   }
   out.has_why_column = why.is_open();
   out.width_with_scenario = std::max(out.width_with_scenario, kWidthForAllColumns);

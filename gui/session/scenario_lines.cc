@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "explain/narration/lock_holders.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/base/utf8_text.h"
 #include "gui/scene/requests/request_facts.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
@@ -109,7 +110,9 @@ scene::ScenarioRow ScenarioLinesPanel::row_of(const scenario::UserLine& line,
   using enum scenario::UserLine::Kind;
   const scenario::LineResult result = result_of(line, seen);
   const bool has_client = result.client.kind != result::ClientResult::Kind::None;
-  LineWording::Words words = wording_.of(line, seen, host_.timeline());
+  // A value can have a megabyte. Editing the line shows all of it.
+  constexpr std::size_t kCharactersOfARow = 240;
+  const LineWording::Words words = wording_.of(line, seen, host_.timeline());
   // The sentence of a fault already says when it struck, though not whom `leader` meant.
   const bool repeats_words = words.is_sentence && line.kind == WaitingFault && !result.is_bad &&
                              !line.text.contains("leader");
@@ -117,7 +120,7 @@ scene::ScenarioRow ScenarioLinesPanel::row_of(const scenario::UserLine& line,
       .id = line.id,
       .label = {},
       .text = line.text,
-      .wording = std::move(words.text),
+      .wording = scene::truncate_text(words.text, kCharactersOfARow),
       .is_sentence = words.is_sentence,
       .result = repeats_words ? "" : shown_text(result),
       .earlier = replaced_result(scenario().earlier_result(line, result)),

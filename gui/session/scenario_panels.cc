@@ -4,6 +4,7 @@
 
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
+#include "gui/session/batch_crash.h"
 #include "gui/session/controller.h"
 #include "script/scenario/pasted_lines.h"
 #include "search/outcomes/goal.h"
@@ -12,6 +13,12 @@ namespace orrery::gui {
 namespace {
 
 constexpr std::size_t kStepsWitnessedAtOnce = 2'000;  // units: steps
+
+void crash_in_compaction(Controller& run, const PanelAction& action) {
+  crash_after_batch(run, static_cast<std::uint32_t>(action.number("member").value_or(0)),
+                    action.number("begin").value_or(0),
+                    static_cast<std::int64_t>(action.number("revision").value_or(0)));
+}
 
 }  // namespace
 
@@ -43,7 +50,7 @@ bool ScenarioPanels::prompt_appends() const {
 }
 
 const char* ScenarioPanels::prompt_hint() const {
-  return prompt_appends() ? "Add a line, or help" : "Branch from this step";
+  return prompt_appends() ? "Add a line" : "Branch from here";
 }
 
 // Commands that step or print are about the cursor, and leave it where it is.
@@ -55,6 +62,12 @@ void ScenarioPanels::prepare_for(std::string_view typed) {
     return one.error.empty() && !scenario::parse_line(one.text)->is_aside();
   };
   if (std::ranges::any_of(paste.lines, acts)) host_.scrub(host_.branch().length());
+}
+
+// A form's lines go where the prompt's would, and its fields describe the cluster there.
+void ScenarioPanels::prepare_for_form() {
+  if (shows_lines() && prompt_appends() && !host_.timeline().at_tip())
+    host_.scrub(host_.branch().length());
 }
 
 void ScenarioPanels::enter_run() {
@@ -123,8 +136,11 @@ void ScenarioPanels::apply(std::string_view action) {
   const bool is_of_lines =
       parsed.panel == kScenarioPanel && parsed.verb != "keep" && parsed.verb != "discard";
   if (parsed.panel != kScenarioPanel && parsed.panel != kOutcomesPanel) return;
-  if (parsed.verb.empty() || host_.is_busy() || !is_offered()) return;
+  if (parsed.verb.empty() || host_.is_busy()) return;
+  if (parsed.verb == "crash") return crash_in_compaction(host_, parsed);
+  if (!is_offered()) return;
   if (parsed.verb == "prompt") return prepare_for(parsed.text);
+  if (action == kOpenFormAction) return prepare_for_form();
   const CursorPosition before = host_.stand();
   if (action == kFindOutcomeAction) {
     apply("outcomes open");

@@ -24,6 +24,8 @@ class Controller;
 
 inline constexpr std::string_view kScenarioPanel = "scenario";
 inline constexpr std::string_view kOutcomesPanel = "outcomes";
+// A front end applies it before it opens a form.
+inline constexpr std::string_view kOpenFormAction = "scenario form";
 inline constexpr std::string_view kCopyScenarioAction = "scenario copy";
 inline constexpr std::string_view kFollowLineAction = "scenario follow ";
 inline constexpr const char* kFindOutcomeAction = "outcomes ask";
@@ -90,6 +92,7 @@ class ScenarioPanels {
   bool catch_up(std::size_t max_steps);
   void changed();
   void prepare_for(std::string_view typed);
+  void prepare_for_form();
 
   Controller& host_;
   ScenarioLinesPanel lines_;

@@ -4,6 +4,7 @@
 #include "explain/narration/change_log.h"
 #include "explain/short_answer.h"
 #include "gui/scene/changes/change_text.h"
+#include "gui/scene/comparisons/comparison_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
@@ -55,9 +56,7 @@ std::string further_effect(const sim::World& before, const sim::Action& action,
   };
   if (std::ranges::any_of(changes, is_move)) return {};
   for (const narration::StateChange& change : changes) {
-    if (change.as<narration::TreeChanged>() == nullptr &&
-        change.as<narration::CompareFailed>() == nullptr)
-      continue;
+    if (change.as<narration::TreeChanged>() == nullptr) continue;
     const auto [title, detail] = scene::describe_change(change);
     return keeps_the_rules(after) && !detail.empty() ? text("{} {}", title, detail) : title;
   }
@@ -121,6 +120,8 @@ CursorNarration narration_of_step(const sim::Timeline& timeline,
           narrate_headline(before, timeline.action_before(at), after, at < timeline.position()),
       .position = at,
       .evidence = narration::evidence_of_step(before, timeline.action_before(at), after)};
+  if (at == timeline.position()) out.comparison = scene::last_comparison(timeline, &before);
+  if (out.comparison) out.telling.sentence.why = scene::describe_comparison(*out.comparison);
   const auto& ranks = branch_summary.ranks();
   for (std::size_t i = branch_summary.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
     if (ranks[i] != narration::Rank::Quiet) ++out.smaller;

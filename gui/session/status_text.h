@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,10 @@
 #include "explain/narration/branch_summary.h"
 #include "explain/narration/evidence.h"
 #include "script/console/command_outcome.h"
+
+namespace orrery::scene {
+struct Comparison;
+}  // namespace orrery::scene
 
 namespace orrery::gui {
 
@@ -37,6 +42,8 @@ struct CursorNarration {
   std::size_t smaller = 0;   // minor steps before it, not counting heartbeats and ticks
   narration::Evidence evidence = {};
   std::vector<HeadlineOffer> offers = {};
+  // What the step at the cursor compared, which the second line then states; may be null.
+  std::shared_ptr<const scene::Comparison> comparison = {};
 };
 
 struct SmallerStep {

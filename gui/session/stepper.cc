@@ -36,7 +36,27 @@ bool Stepper::step() {
   if (host_.detail() == scene::StepGranularity::Notable) return step_notable();
   if (host_.detail() == scene::StepGranularity::Engineer)
     return host_.execute(host_.timeline().at_tip() ? "step phase" : "forward");
+  // The views do not draw what an external program does.
+  const auto view = stepped_view(host_.detail());
+  if (view && host_.world().config().program.empty()) return step_in_view(*view);
   return step_as_planned();
+}
+
+SteppedView Stepper::shown(scene::ChangeView view) const {
+  const bool is_of_store = view == scene::ChangeView::Logs || view == scene::ChangeView::Revisions;
+  return {view, host_.view_members().member_for(is_of_store ? scene::MemberTopic::Store
+                                                            : scene::MemberTopic::Watchers)};
+}
+
+bool Stepper::step_in_view(scene::ChangeView view) {
+  if (host_.is_busy()) return false;
+  const std::size_t steps = steps_to_next_change(host_.timeline(), shown(view));
+  if (steps == 0)
+    return host_.transcript().refuse(
+        "Nothing is about to change in this view. Send a request or inject a fault.");
+  const std::size_t recorded = std::min(steps, host_.branch().length() - host_.position());
+  return (recorded == 0 || host_.execute(text("forward {}", recorded))) &&
+         (recorded == steps || host_.execute(text("step {}", steps - recorded)));
 }
 
 bool Stepper::step_as_planned() {
@@ -93,6 +113,8 @@ bool Stepper::back_notable() {
 bool Stepper::back() {
   if (host_.position() == 0) return false;
   if (host_.detail() == scene::StepGranularity::Notable) return back_notable();
+  if (const auto view = stepped_view(host_.detail()))
+    return host_.execute(text("back {}", steps_to_last_change(host_.timeline(), shown(*view))));
   // After a long command the summary catches up in slices, and its last stop may be thousands of steps back.
   const bool is_summarized = host_.branch_summary().ranks().size() >= host_.position();
   if (host_.detail() == scene::StepGranularity::Engineer || !is_summarized)

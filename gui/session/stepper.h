@@ -8,6 +8,7 @@
 
 #include "gui/session/play_pace.h"
 #include "gui/session/step_plan.h"
+#include "gui/session/view_steps.h"
 
 namespace orrery::gui {
 
@@ -40,6 +41,8 @@ class Stepper {
 
  private:
   bool step_as_planned();
+  bool step_in_view(scene::ChangeView view);
+  SteppedView shown(scene::ChangeView view) const;
 
   Controller& host_;
   PlayPace play_pace_;

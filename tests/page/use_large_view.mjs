@@ -34,7 +34,6 @@ async function chooseAView() {
   await click('previews', 'Interval tree');
   await page.type('put a 1');
   assert.equal(await shown(), 'interval-tree');
-  assert.match(await namesIn('previews'), /Revisions, which has changed/);
   await click('previews', 'Interval tree');
   await page.type('put a 2');
   assert.equal(await shown(), 'revisions');
@@ -42,17 +41,15 @@ async function chooseAView() {
 
 async function askWhy() {
   for (const line of ['cluster 3', 'settle', 'partition n3', 'put a 1 --via n3']) await page.type(line);
-  const places = [await placeOf(await shown()), await placeOf('scenario')];
+  const lines = await placeOf('scenario');
   await page.click('#why');
+  await page.until(async () => / s: /.test(await namesIn('why')));
+  const answer = await placeOf('why');
   await click('why', ' s: ');
-  assert.equal(await shown(), 'why');
-  assert.deepEqual([await placeOf('why'), await placeOf('scenario')], places);
-  await click('previews', 'Watcher groups');
-  assert.equal(await shown(), 'watchers');
-  await page.click('#tab-why');
-  assert.equal(await shown(), 'why');
+  assert.match(await shown(), /^[a-z-]+ why$/, 'one view stands beside the answer');
+  assert.deepEqual([await placeOf('why'), await placeOf('scenario')], [answer, lines]);
   await page.press('Escape');
-  assert.equal(await shown(), 'watchers');
+  assert.equal(await shown(['why', 'previews']), 'previews');
 }
 
 async function openTheMap() {

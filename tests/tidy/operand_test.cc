@@ -1,5 +1,5 @@
-// Why? reads a few values of conditions by the names that the member's source gives them. After a renaming, it would
-// find nothing and print a 0.
+// Why? and the views read a few values of conditions by the names that the member's source gives them. After a
+// renaming, they would find nothing and print a 0.
 #include <regex>
 #include <string>
 
@@ -12,7 +12,7 @@
 namespace orrery::tidy {
 namespace {
 
-TEST(Operands, EachThatWhyReadsByNameIsRecordedByACondition) {
+TEST(Operands, EachThatIsReadByNameIsRecordedByACondition) {
   std::string probes;
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core/cluster")) continue;
@@ -20,10 +20,12 @@ TEST(Operands, EachThatWhyReadsByNameIsRecordedByACondition) {
          code_outline::marked_conditions_in(orrery::joined(file.lines, "\n")).probes)
       probes += one.code;
   }
-  const std::regex lookup(R"re(failed_(?:fact|guard)\(("[^"]+")\))re");
+  const std::regex lookup(
+      R"re((?:failed_fact\(|failed_guard\(|last_with\(|signed_operand\(\*\w+,\s+)("[^"]+")\))re");
   int lookups = 0;
   for (const File& file : files()) {
-    if (!file.is_code() || !file.in("core/debugger")) continue;
+    if (!file.is_code() || !(file.in("core/debugger") || file.in("gui/scene/comparisons")))
+      continue;
     const std::string code = orrery::joined(file.lines, "\n");
     for (std::sregex_iterator one(code.begin(), code.end(), lookup), end; one != end;
          ++one, ++lookups)

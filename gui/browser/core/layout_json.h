@@ -11,8 +11,9 @@
 namespace orrery::browser {
 
 // In the order of scene::StepGranularity.
-inline constexpr std::array<std::string_view, 5> kGranularityNames{"event", "storage", "phase",
-                                                                   "notable", "change"};
+inline constexpr std::array<std::string_view, 9> kGranularityNames{
+    "event",     "storage",   "phase",    "notable",      "change",
+    "raft-logs", "revisions", "watchers", "interval-tree"};
 
 // The name and title of each layout.
 nlohmann::json layouts_json();

@@ -45,6 +45,10 @@ class FormDialog {
   async open(id) {
     this.id = id;
     this.values = {};
+    if (this.run.stand.step < this.run.stand.steps) {
+      this.run.core.ask('scenario_action', { action: 'scenario form' });
+      await this.run.act('stand');
+    }
     const form = await this.ask({ recall: true });
     if (!form) return;
     this.values = form.values;

@@ -53,7 +53,7 @@ class PicturePanel extends Panel {
     return /^(scenario|outcomes) /.test(action) ? this.page.scenario.apply(action) : this.draw(action);
   }
 
-  /** A panel shows its filter, buttons and legend only while it has the pointer or the focus. */
+  /** A panel shows its filter and buttons only while it has the pointer or the focus. */
   get isAtRest() { return !this.body.matches(':hover, :focus-within'); }
 
   /** @returns {object} What the core needs for this panel's picture alone. */
@@ -160,7 +160,7 @@ class PreviewsPanel extends PicturePanel {
       await page.why.close();
       await page.host.showOneLargeView(false);
     };
-    this.tools.append(make('button', { type: 'button', id: 'all-four', className: 'link', onclick: showAll }, 'Show all four'));
+    this.tools.append(make('button', { type: 'button', id: 'all-four', className: 'link', onclick: showAll }, 'Show all'));
   }
 
   /** Why? or another panel may be in the large view's place. */

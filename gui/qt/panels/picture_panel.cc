@@ -129,6 +129,8 @@ bool PicturePanel::type_in_field(const QString& text) {
 void PicturePanel::change_view(std::string_view action) {
   if (action == scene::kFollowHeadline) return session_->follow_headline();
   const QString given = q(std::string(action));  // a redraw frees the text that `action` views
+  if (action.starts_with(scene::kCrashInBatch))
+    return session_->scenario_panels().apply(given.toStdString());
   const bool has_changed = apply_view_action(view_, action);
   if (!given.isEmpty()) Q_EMIT view_action_given(given);
   if (!has_changed) return;

@@ -24,10 +24,9 @@ void WindowShell::make_previews_panel() {
   };
   auto* previews = new PicturePanel(session_, theme_, draw, this);
   previews->set_fits();
-  PanelFace face{.widget = previews,
-                 .link = {.text = phrase("Show all four"),
-                          .short_text = phrase("All four"),
-                          .color = Color::Accent}};
+  PanelFace face{
+      .widget = previews,
+      .link = {.text = phrase("Show all"), .short_text = phrase("All"), .color = Color::Accent}};
   for (const std::string_view name : kPreviewedViews) {
     face.previewed << q(name);
     auto* view = qobject_cast<PicturePanel*>(panel(q(name)));

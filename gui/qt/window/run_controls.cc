@@ -10,6 +10,7 @@
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/scene/actions/forms.h"
 #include "gui/scene/actions/run_until_targets.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 
@@ -23,14 +24,18 @@ struct GranularityLabels {
   const char* description;
 };
 
-// From the coarsest to the finest.
+// From the coarsest to the finest, and then those of one view.
 constexpr std::array kGranularities{
     GranularityLabels{StepGranularity::Change, "by event",
                       "Event: a message, a commit, a read, a reply or a fault"},
     GranularityLabels{StepGranularity::Storage, "by write",
                       "Disk write: every event, WAL write, fsync and backend commit"},
     GranularityLabels{StepGranularity::Engineer, "by phase",
-                      "Phase: every step of every goroutine"}};
+                      "Phase: every step of every goroutine"},
+    GranularityLabels{StepGranularity::InLogs, "in the logs", "Next change in Raft logs"},
+    GranularityLabels{StepGranularity::InRevisions, "in revisions", "Next change in Revisions"},
+    GranularityLabels{StepGranularity::InWatchers, "in watchers", "Next change in Watcher groups"},
+    GranularityLabels{StepGranularity::InTree, "in the tree", "Next change in Interval tree"}};
 
 }  // namespace
 
@@ -102,6 +107,7 @@ void RunControls::crash_before_selected() {
 
 void RunControls::show_form(const QString& id) {
   if (session_->is_busy()) return;
+  session_->scenario_panels().apply(kOpenFormAction);
   auto form = make_form(id.toStdString(), session_->world(), session_->selected());
   if (!form) return notices_->complain(form.error());
   if (form_ != nullptr) form_->close();

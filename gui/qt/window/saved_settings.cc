@@ -20,7 +20,8 @@ std::optional<Theme::Mode> saved_mode(const QSettings& settings) {
 // Earlier releases offered two more sizes, which are nearest to the default.
 StepGranularity saved_granularity(const QSettings& settings) {
   const int saved = settings.value(u"detail"_s, -1).toInt();
-  for (const StepGranularity size : {StepGranularity::Storage, StepGranularity::Engineer}) {
+  using enum StepGranularity;
+  for (const StepGranularity size : {Storage, Engineer, InLogs, InRevisions, InWatchers, InTree}) {
     if (saved == static_cast<int>(size)) return size;
   }
   return StepGranularity::Change;

@@ -21,52 +21,55 @@ std::optional<watch::WatcherKey> key_of(const sim::World& world, std::uint32_t c
   return memory->watches.find(key) == nullptr ? std::nullopt : std::optional(key);
 }
 
-std::uint64_t events_in(const Sequence<rpc::WatchResponse>& responses, watch::WatchId id) {
-  std::uint64_t out = 0;
-  for (const rpc::WatchResponse& one : responses) {
-    if (one.watch_id == id) out += one.events.size();
-  }
-  return out;
+void add_revisions(const rpc::WatchResponse& response, watch::WatchId id,
+                   std::vector<std::int64_t>& out) {
+  if (response.watch_id != id) return;
+  for (const mvccpb::Event& event : response.events) out.push_back(event.kv.mod_revision);
 }
 
-// Counts the events from the store's watch channel through to the connection's frames.
-std::uint64_t events_at_member(const server::VolatileState& memory, std::uint32_t client,
-                               const client::Watch& watch, const watch::WatcherKey& key) {
-  std::uint64_t out = 0;
+// The events from the store's watch channel through to the connection's frames.
+std::vector<std::int64_t> revisions_at_member(const server::VolatileState& memory,
+                                              std::uint32_t client, const client::Watch& watch,
+                                              const watch::WatcherKey& key) {
+  std::vector<std::int64_t> out;
   for (const watch::WatchBatch& batch : memory.watches.streams().find(key.stream)->events.queue()) {
-    if (batch.watch_id == key.id) out += batch.events->size();
+    if (batch.watch_id != key.id) continue;
+    for (const mvccpb::Event& event : *batch.events) out.push_back(event.kv.mod_revision);
   }
   const watch::Stream& stream = memory.streams.find(key.stream.value())->stream;
-  out += events_in(stream.outbox, key.id);
-  if (const auto* early = stream.pending.find(key.id)) out += events_in(*early, key.id);
+  for (const rpc::WatchResponse& one : stream.outbox) add_revisions(one, key.id, out);
+  if (const auto* early = stream.pending.find(key.id)) {
+    for (const rpc::WatchResponse& one : *early) add_revisions(one, key.id, out);
+  }
   const server::Http2Connection* connection = memory.connections.find(client);
   const auto* sent = connection == nullptr ? nullptr : connection->streams().find(watch.stream);
   if (sent == nullptr) return out;
-  for (const server::OutMessage& one : sent->queue) {
-    if (one.response.watch_id == key.id) out += one.response.events.size();
-  }
+  for (const server::OutMessage& one : sent->queue) add_revisions(one.response, key.id, out);
   return out;
 }
 
 }  // namespace
 
-std::uint64_t events_under_way(const sim::World& world, std::uint32_t client,
-                               const client::Watch& watch) {
-  std::uint64_t out = 0;
-  if (const auto key = key_of(world, client, watch)) {
-    out = events_at_member(world.member(watch.via).running(), client, watch, *key);
-  }
+std::vector<std::int64_t> revisions_under_way(const sim::World& world, std::uint32_t client,
+                                              const client::Watch& watch) {
+  std::vector<std::int64_t> out;
+  if (const auto key = key_of(world, client, watch))
+    out = revisions_at_member(world.member(watch.via).running(), client, watch, *key);
   const sim::ChannelId way{server::member_address(watch.via), server::client_address(client),
                            server::Channel::Calls};
   const sim::ChannelState* channel = world.network().channels().find(way);
   if (channel == nullptr) return out;
   for (const sim::InFlight& in_flight : channel->queue) {
     const auto* answer = get_if<server::WatchAnswer>(&in_flight.payload);
-    const bool is_its = answer != nullptr && answer->stream == watch.stream &&
-                        answer->response.watch_id == watch.watch_id;
-    if (is_its) out += answer->response.events.size();
+    if (answer != nullptr && answer->stream == watch.stream)
+      add_revisions(answer->response, watch.watch_id, out);
   }
   return out;
+}
+
+std::uint64_t events_under_way(const sim::World& world, std::uint32_t client,
+                               const client::Watch& watch) {
+  return revisions_under_way(world, client, watch).size();
 }
 
 std::uint64_t unread_events(const client::Watch& watch) {

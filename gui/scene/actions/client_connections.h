@@ -21,7 +21,9 @@ std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name);
 script::FoundWatch find_watch(const sim::World& world, const Ref& ref);
 // The number of events that the client has received but not yet read.
 std::uint64_t unread_events(const client::Watch& watch);
-// The number of events that the member has queued or sent and the client has not yet received.
+// The revision of each event that the member has queued or sent and the client has not yet received.
+std::vector<std::int64_t> revisions_under_way(const sim::World& world, std::uint32_t client,
+                                              const client::Watch& watch);
 std::uint64_t events_under_way(const sim::World& world, std::uint32_t client,
                                const client::Watch& watch);
 // The server-side watcher for this watch, or null if it does not exist yet or any longer.

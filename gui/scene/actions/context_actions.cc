@@ -120,7 +120,7 @@ constexpr std::array kRows{
     // -- a key at a revision
     Row{On::Revision, always, Icon::Logs, "The history of {k}", "", "", "", false, "revisions"},
     Row{On::Revision, always, Icon::Eye, "Watch {k} from revision {r} on", "", "W",
-        "watch {k} --rev={r} &", true},
+        "watch {k} --rev={r} --endpoints={n} &", true},
     Row{On::Revision, always, Icon::Clock, "Go to the step that created revision {r}", "", "", "",
         false, "origin"},
     Row{On::Revision, always, Icon::Search, "Inspect it", "", "", "", false, "inspector"},

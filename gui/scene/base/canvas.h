@@ -65,11 +65,12 @@ class Canvas {
   Picture& picture() { return picture_; }
   double width() const { return picture_.size.width(); }
   double height() const { return picture_.size.height(); }
-  // At rest, legends, text boxes and the buttons of controls() are not painted, unless they are in use. They keep
+  // At rest, text boxes and the buttons of controls() are not painted, unless they are in use. They keep
   // their room and their items, so that nothing moves when they appear.
   bool is_at_rest() const { return scene_.is_at_rest; }
   // Scales a length that is given for a text size of 100 %.
   double px(double pixels) const { return pixels * scale_; }
+  const TextMeasurer& measurer() const { return *scene_.metrics.measurer; }
   double text_width(const std::string& text, Face face) const;
   // The panel's width within its side margins.
   Rect line_at(double top, double height) const;
@@ -95,7 +96,7 @@ class Canvas {
   // Draws one item of a legend at the left end of `line` and shortens `line`. An item that does not fit is left out.
   template <class DrawSample>
   void legend_item(Rect& line, const std::string& label, const DrawSample& draw_sample) {
-    if (is_at_rest() || line.width() < px(20) + text_width(label, Face::Small)) return;
+    if (line.width() < px(20) + text_width(label, Face::Small)) return;
     draw_sample(Rect(line.left(), line.centre().y() - px(6), px(14), px(12)));
     line = from_x(
         line, write(from_x(line, line.left() + px(19)), label, Color::Muted, Face::Small) + px(11));

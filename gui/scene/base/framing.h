@@ -18,7 +18,7 @@ struct TreeFraming {
   std::vector<std::size_t> wanted = {};  // the nodes to show, the most important first
   Size box = {};
   double gap = 0;   // between two levels
-  double axis = 0;  // the height of the bars below the tree
+  double axis = 0;  // the height of what lies below the tree
 
   friend bool operator==(const TreeFraming&, const TreeFraming&) = default;
 };

@@ -56,6 +56,7 @@ class Shortener {
 
   std::string middle(std::string_view text, double width) {
     if (head(text, width).size() == text.size()) return std::string(text);
+    if (std::string whole = by_segments(text, width, text.size()); !whole.empty()) return whole;
     const std::string_view start = head(text, (width - ellipsis_) * 0.45);
     const std::string_view end = tail(text, width - ellipsis_ - measure(start));
     const std::size_t comma = text.ends_with(')') ? text.find(", ") : std::string_view::npos;
@@ -82,6 +83,7 @@ class Shortener {
   // The start of the text, and a window that begins shortly before byte `at`.
   std::string around(std::string_view text, std::size_t at) {
     at = std::min(at, text.size());
+    if (std::string whole = by_segments(text, space_.width, at); !whole.empty()) return whole;
     while (at > 0 && at < text.size() && is_continuation(text[at])) --at;
     const double free = space_.width - 2 * ellipsis_;
     const std::string_view before = text.substr(0, at);
@@ -118,6 +120,33 @@ class Shortener {
   }
 
  private:
+  // Leaves out whole directories of a path. It keeps the last segment, the one in which byte `at` lies, and as many
+  // before the last as fit. Returns nothing if even those two do not fit.
+  std::string by_segments(std::string_view text, double width, std::size_t at) {
+    // The name includes the star of a prefix and the bounds of a range.
+    const std::size_t end = std::min(text.find("/["), text.find_last_not_of("/*"));
+    const std::size_t name = text.rfind('/', end);
+    if (name == std::string_view::npos || text.substr(0, name).contains(' ')) return {};
+    std::string start(kEllipsis);
+    std::size_t floor = 0;
+    if (at < name) {
+      const std::size_t from = at == 0 ? 0 : text.rfind('/', at - 1) + 1;  // npos + 1 is 0
+      floor = text.find('/', at);
+      start = from <= 1 ? std::string(text.substr(0, floor))
+                        : start.append(text.substr(from - 1, floor - from + 1));
+    }
+    std::string out;
+    for (std::size_t from = name; from != std::string_view::npos && from >= floor && from > 0;
+         from = text.rfind('/', from - 1)) {
+      const bool has_gap = at < name && from > floor;
+      std::string longer =
+          (has_gap ? start + "/" + std::string(kEllipsis) : start).append(text.substr(from));
+      if (measure(longer) > width) break;
+      out = std::move(longer);
+    }
+    return out;
+  }
+
   double character_width(std::string_view character) {
     const auto first = static_cast<unsigned char>(character.front());
     if (first >= ascii_.size()) return space_.measurer.width(character, space_.face);

@@ -1,5 +1,5 @@
 // Turns keys and ranges into labels that fit a column and still tell them apart. The prefix that all
-// visible keys share is stripped, long labels are elided in the middle, and labels that would then be
+// visible keys share is stripped, long labels lose whole directories or else their middle, and labels that would then be
 // equal show the place where they differ.
 #pragma once
 

@@ -22,6 +22,7 @@ class Timeline;
 
 namespace orrery::scene {
 
+struct Comparison;
 struct OtherRun;
 class StepIndex;
 struct WhyModel;
@@ -61,6 +62,7 @@ struct Scene {
   const OtherRun* other_run = nullptr;   // to show side by side with this one; may be null
   const narration::ChangeLog* changes = nullptr;  // the view registry sets it; may be null
   const sim::Timeline* timeline = nullptr;        // likewise; its cursor is at `now`
+  const Comparison* comparison = nullptr;  // likewise: the last step's, if this view draws it
 
   // The panel has neither the pointer nor the user's focus, and shows its picture without tools.
   bool is_at_rest = false;

@@ -18,6 +18,8 @@ inline constexpr int kMinZoom = -3;
 inline constexpr int kMaxZoom = 4;
 // The host answers this view action itself, by turning all views to the headline's member.
 inline constexpr std::string_view kFollowHeadline = "follow-headline";
+// Likewise, by crashing a member. The member, the compaction's first step and the batch's last revision follow.
+inline constexpr std::string_view kCrashInBatch = "scenario crash";
 
 struct ViewState {
   std::string filter = {};
@@ -27,7 +29,7 @@ struct ViewState {
   // The first row and column shown. While they are unset, the view follows the last step.
   std::optional<std::int64_t> row = {};
   std::optional<std::int64_t> column = {};
-  // How many moves of the last change are shown. While it is unset, the view shows their result.
+  // How many moves of the last change, or nodes of the lookup, are shown. While it is unset, the view shows their result.
   std::optional<std::size_t> move = {};
   Framing drawn = {};  // of the last picture
   Framing held = {};   // of the last picture before the step that led here

@@ -320,6 +320,11 @@ ChangeLabels delivery_labels(const WatchDelivered& delivered) {
 
 }  // namespace
 
+std::string compare_verdict(const CompareFailed& finding, bool holds) {
+  return text("{} {}: {}", compare_label(finding.compare), holds ? "holds" : "fails",
+              compare_finding(finding));
+}
+
 ChangeSentences describe_change(const StateChange& change, const ShownChanges& others) {
   return std::visit(
       Overloaded{
@@ -339,10 +344,9 @@ ChangeSentences describe_change(const StateChange& change, const ShownChanges& o
           },
           [&](const RevisionRead& one) { return describe_read_change(one); },
           [&](const CompareFailed& one) -> ChangeSentences {
-            return {
-                text("The compare {} fails: {}.", compare_label(one.compare), compare_finding(one)),
-                one.has_else ? "The transaction runs its else branch."
-                             : "The transaction writes nothing."};
+            return {text("The compare {}.", compare_verdict(one, false)),
+                    one.has_else ? "The transaction runs its else branch."
+                                 : "The transaction writes nothing."};
           },
           [&](const WatcherMoved& one) -> ChangeSentences {
             const std::string_view to = narration::group_name(one.to);
@@ -378,9 +382,8 @@ std::vector<std::string> change_labels(const StateChange& change) {
                     brief + ": " + read_outcome(one), brief};
           },
           [&](const CompareFailed& one) -> ChangeLabels {
-            const std::string fails = compare_label(one.compare) + " fails";
-            return {text("txn compare {}: {}", fails, compare_finding(one)),
-                    text("{}: {}", fails, compare_finding(one)), "compare fails"};
+            const std::string verdict = compare_verdict(one, false);
+            return {"txn compare " + verdict, verdict, "compare fails"};
           },
           [&](const WatcherMoved& one) -> ChangeLabels {
             const std::string_view to = narration::group_name(one.to);

@@ -17,6 +17,9 @@ struct ChangeSentences {
 ChangeSentences describe_change(const narration::StateChange& change,
                                 const ShownChanges& others = {});
 
+// "mod(a) = 2 fails: it is 3"
+std::string compare_verdict(const narration::CompareFailed& finding, bool holds);
+
 // A few words that stand beside the changed item, longest first.
 std::vector<std::string> change_labels(const narration::StateChange& change);
 

@@ -30,7 +30,7 @@ class TreeMarker {
       tag(rotation.up, {"was below " + name_of(rotation.down), "moved up"});
     }
     canvas_.picture().end_part();
-    if (!tree_.nodes.empty() && !canvas_.is_at_rest()) draw_legend();
+    if (!tree_.nodes.empty()) draw_legend();
   }
 
  private:

@@ -160,9 +160,13 @@ class CompactionBar {
       draw_box(at, labels, Color::Faint, Color::Muted);
     }
     const std::int64_t last = segment.batch.last_revision;
-    canvas_.picture().item({.area = at,
-                            .name = text("Compaction, {}; up to revision {}", labels.front(), last),
-                            .view_action = text("column {}", last + 1)});
+    Item item{.area = at, .name = text("Compaction, {}; up to revision {}", labels.front(), last)};
+    if (const CompactionProgress& progress = *window_.compaction();
+        segment.batch.state != AwaitsRestart) {
+      item.name += text(". Click to crash n{} right after it.", progress.member);
+      item.view_action = text("{} {} {} {}", kCrashInBatch, progress.member, progress.begin, last);
+    }
+    canvas_.picture().item(std::move(item));
   }
 
   Canvas& canvas_;

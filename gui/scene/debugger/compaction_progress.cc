@@ -194,6 +194,7 @@ std::optional<CompactionProgress> compaction_progress(const Scene& scene,
   if (revision <= 0) return std::nullopt;
   const server::VolatileState* memory = scene.running(scene.member);
   CompactionProgress out{.revision = revision,
+                         .member = scene.member,
                          .is_finished = has_finished(memory, backend, revision),
                          .origin = backend_in(scene.before, scene.member)};
   const narration::StateChange* begun = compaction_at(scene, revision);
@@ -209,6 +210,7 @@ std::optional<CompactionProgress> compaction_progress(const Scene& scene,
       out.gone = memory->compact.jobs.front().job.rows_deleted;
     return out;
   }
+  out.begin = begun->position;
   out.origin = begun->as<narration::RevisionsCompacted>()->backend;
   out.gone = std::max(count_old_records(*out.origin, revision), out.left) - out.left;
   // The bar would give away a crash that a lab asks the student to find.

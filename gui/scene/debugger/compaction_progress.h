@@ -31,6 +31,8 @@ struct ShownBatch {
 
 struct CompactionProgress {
   std::int64_t revision = 0;
+  std::uint32_t member = 0;
+  std::size_t begin = 0;  // the position at which it was scheduled; set if there are batches
   bool is_finished = false;
   // An earlier state of the backend, which still has the records to draw as ghosts.
   std::optional<backend::Backend> origin = {};

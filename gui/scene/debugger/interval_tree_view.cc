@@ -1,7 +1,7 @@
 // The Interval tree view: the red-black tree of a watcher group's ranges, the path of a lookup through
 // it, and the reason why each subtree beside the path was skipped. A folded subtree opens in place of
 // the whole tree: ViewState::row holds its root. While ViewState::move is set, it shows the last insertion or removal
-// after so many moves, and the toolbar's Step and Back go from move to move.
+// after so many moves, or the lookup after so many nodes, and the toolbar's Step and Back go from one to the next.
 #include <algorithm>
 #include <cmath>
 #include <deque>
@@ -15,7 +15,9 @@
 #include "gui/scene/changes/shown_changes.h"
 #include "gui/scene/changes/tree_marks.h"
 #include "gui/scene/debugger/debugger_views.h"
-#include "gui/scene/debugger/key_axis.h"
+#include "gui/scene/debugger/range_rows.h"
+#include "gui/scene/debugger/single_key_map.h"
+#include "gui/scene/debugger/watcher_list.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/member_status.h"
 #include "sim/world_lookups.h"
@@ -85,17 +87,22 @@ class TreePainter {
     return lookup_.group->size() > in_tree;
   }
 
-  // The bars repeat the tree's ranges, so they get only room that a tree of four levels does not need.
+  // The rows of ranges go below the tree in a tall panel, and beside it in a wide one.
+  bool has_rows_below() const { return !nodes_.empty() && canvas_.height() >= px(340); }
+  bool has_rows_beside() const {
+    return !nodes_.empty() && !has_rows_below() && canvas_.width() >= px(700);
+  }
+
+  // The height of what lies below the tree: the rows, and the map of single keys.
   double axis_height() const {
-    if (canvas_.height() >= px(480)) return 92;
-    const double needed = canvas_.width() >= px(700) ? 230 : 340;
-    if (nodes_.size() <= 3 && has_single_keys())
-      return canvas_.height() >= px(nodes_.empty() ? 160 : 200) ? 54 : 0;
-    return canvas_.height() >= px(needed) ? 54 : 0;
+    if (has_rows_below()) return std::min(canvas_.height() * 0.44, px(330));
+    if (!has_single_keys()) return 0;
+    if (nodes_.size() <= 3) return px(canvas_.height() >= px(nodes_.empty() ? 160 : 200) ? 54 : 0);
+    return px(canvas_.height() >= px(canvas_.width() >= px(700) ? 230 : 340) ? 54 : 0);
   }
 
   Picture draw() {
-    const double footer = canvas_.height() - px(kTreeFooter);
+    double footer = canvas_.height() - px(kTreeFooter);
     if (sim::find_running(scene_.now, scene_.member) == nullptr) return draw_down(footer);
     if (members_with_watchers(scene_.now).empty() && members_with_watchers(scene_.before).empty()) {
       return draw_empty_view(scene_, "No watcher watches a range.",
@@ -105,7 +112,11 @@ class TreePainter {
     nodes_ = flatten(*lookup_.tree);
     find_edit();
     if (move_) return draw_move();
+    if (scene_.view.move && moves_.empty() && !lookup_.path.empty()) footer = begin_walk();
     const double axis = lay_out_above_axis(footer);
+    // The layout is that of the whole lookup, so that the tree holds still during the walk.
+    for (std::size_t i = walked_.value_or(lookup_.path.size()); i < lookup_.path.size(); ++i)
+      lookup_.looks.erase(lookup_.path[i]);
     const Rect area = tree_area(footer - axis);
     if (nodes_.empty()) {
       canvas_.empty_state(
@@ -114,8 +125,13 @@ class TreePainter {
     } else {
       draw_tree(area);
     }
+    if (has_rows_beside()) {
+      const Rect beside = from_x(area, area.right() + px(8)).adjusted(0, px(4), 0, -px(2));
+      draw_rows(Rect(beside.top_left(), Point(canvas_.width() - px(8), beside.bottom())));
+    }
     if (axis > 0) canvas_.rule(area.bottom());
-    if (axis > 0) draw_lower_part(canvas_.line_at(area.bottom() + px(6), axis - px(6)));
+    if (axis > 0) draw_lower_part(canvas_.line_at(area.bottom() + px(4), axis - px(6)));
+    if (walked_) return canvas_.finish(text("node {} of {}", *walked_, lookup_.path.size()));
     draw_footer(canvas_.line_at(footer + px(1), px(22)));
     return canvas_.finish(subtitle());
   }
@@ -127,12 +143,14 @@ class TreePainter {
   const Interval& range_of(std::size_t node) const { return nodes_[node].entry->range; }
   std::size_t size_of(std::size_t node) const { return nodes_[node].end - nodes_[node].first; }
 
-  Rect tree_area(double height) const { return {px(6), 0, canvas_.width() - px(12), height}; }
+  Rect tree_area(double height) const {
+    return {px(6), 0, canvas_.width() * (has_rows_beside() && !move_ ? 0.54 : 1) - px(12), height};
+  }
 
   void find_edit() {
     const auto* change = main_change(shown_changes(scene_, ChangeView::Tree));
     // A lookup and an edit would each draw their own path through the tree.
-    if (change == nullptr ||
+    if (change == nullptr || !scene_.view.lookup.empty() ||
         (lookup_.source == TreeLookup::Source::Write && !scene_.evidence.items.empty()))
       return;
     const RangeTree& before = change->as<narration::TreeChanged>()->before;
@@ -151,31 +169,37 @@ class TreePainter {
     lookup_ = {.is_unsynced = lookup_.is_unsynced, .group = lookup_.group, .tree = lookup_.tree};
   }
 
-  // The sentence gets the room that the longest one needs, so that the tree holds still.
-  Picture draw_move() {
-    // Step after the last move shows the result, and Back before the first one leaves the edit.
+  // Writes one of the sentences at the bottom, and returns its top. It gets the room that the longest one needs, so
+  // that the tree holds still.
+  double draw_caption(const std::vector<std::string>& sentences, std::size_t shown) {
+    // Step after the last one shows the result, and Back before the first one leaves them.
     auto& gestures = canvas_.picture().gestures;
-    gestures["step"] = *move_ < moves_.size() ? text("move {}", *move_ + 1) : "follow";
-    if (*move_ > 0) gestures["back"] = text("move {}", *move_ - 1);
+    gestures["step"] = shown + 1 < sentences.size() ? text("move {}", shown + 1) : "follow";
+    if (shown > 0) gestures["back"] = text("move {}", shown - 1);
     const double bottom = canvas_.height() - px(2);
     Rect line = canvas_.line_at(0, px(kMoveLine));
     const auto lines_of = [&](const std::string& sentence) {
       return wrapped_between_ranges(*scene_.metrics.measurer, sentence, line.width() - 2);
     };
-    const std::string opening =
-        text("This is the tree before {}. Step and Back go through its moves.", edit_name_);
-    const std::string& sentence = *move_ == 0 ? opening : moves_[*move_ - 1].sentence;
-    const std::vector<std::string> lines = lines_of(sentence);
-    std::size_t most = lines_of(opening).size();
-    for (const TreeMove& move : moves_) most = std::max(most, lines_of(move.sentence).size());
+    const std::vector<std::string> lines = lines_of(sentences[shown]);
+    std::size_t most = 0;
+    for (const std::string& one : sentences) most = std::max(most, lines_of(one).size());
     const double top = std::max(px(24), bottom - px(kMoveLine) * static_cast<double>(most) - px(4));
     canvas_.rule(top);
-    canvas_.picture().item({.area = canvas_.line_at(top, bottom - top), .name = sentence});
+    canvas_.picture().item({.area = canvas_.line_at(top, bottom - top), .name = sentences[shown]});
     line.translate(0, top + px(3));
     for (std::size_t i = 0; i < lines.size() && line.bottom() <= bottom; ++i) {
       canvas_.write(line, lines[i]);
       line.translate(0, line.height());
     }
+    return top;
+  }
+
+  Picture draw_move() {
+    std::vector<std::string> sentences{
+        text("This is the tree before {}. Step and Back go through its moves.", edit_name_)};
+    for (const TreeMove& move : moves_) sentences.push_back(move.sentence);
+    const double top = draw_caption(sentences, *move_);
     if (!nodes_.empty()) {
       choose_root();
       choose_boxes(tree_area(top));
@@ -183,6 +207,19 @@ class TreePainter {
     }
     return canvas_.finish(
         text("move {} of {}, {}", *move_, moves_.size(), truncate_text(edit_name_, 40)));
+  }
+
+  // Returns the top of the caption.
+  double begin_walk() {
+    walked_ = std::min(*scene_.view.move, lookup_.path.size());
+    std::vector<std::string> sentences = describe_visits(lookup_, nodes_);
+    sentences.insert(sentences.begin(),
+                     "The lookup begins at the root. Step and Back go from node to node.");
+    return draw_caption(sentences, *walked_);
+  }
+
+  bool is_walked_to(std::size_t node) const {
+    return walked_ > 0U && lookup_.path[*walked_ - 1] == node;
   }
 
   Picture draw_down(double footer) {
@@ -222,6 +259,7 @@ class TreePainter {
   SkipReason skip_reason(std::size_t node) const {
     const auto parent = nodes_[node].place.parent;
     if (!has_lookup() || is_on_path(node) || (parent && !is_on_path(*parent))) return {};
+    if (!is_visited(node) && std::ranges::contains(lookup_.path, node)) return {};
     if (!lookup_.looks.contains(node) && parent && *parent < node &&
         lookup_.key < range_of(*parent).begin) {
       return {"start is above the key", "start > key", "start > key"};
@@ -394,9 +432,9 @@ class TreePainter {
     return out;
   }
 
-  // Returns the height that is left for the bars.
+  // Returns the height that is left below the tree.
   double lay_out_above_axis(double footer) {
-    double axis = px(axis_height());
+    double axis = axis_height();
     if (nodes_.empty()) return axis;
     choose_root();
     if (keep_layout(footer)) {
@@ -437,11 +475,9 @@ class TreePainter {
     return TreeFit::HidesChanges;
   }
 
-  // The bars only repeat the tree, but nothing else shows the map of single keys.
   bool needs_room_of_axis(double footer, double axis) {
     const TreeFit fit = choose_boxes(tree_area(footer - axis));
-    return fit < (has_single_keys() ? TreeFit::Changes : TreeFit::Whole) &&
-           choose_boxes(tree_area(footer)) > fit;
+    return fit < TreeFit::Changes && choose_boxes(tree_area(footer)) > fit;
   }
 
   void draw_tree(const Rect& area) {
@@ -468,6 +504,9 @@ class TreePainter {
       begin(box.is_fold ? "fold" : "node", box.node);
       if (box.is_fold) draw_fold(box.node, places_[i]);
       if (!box.is_fold) draw_node(box.node, labels[i], places_[i]);
+      const bool is_subject = walked_ ? is_walked_to(box.node) : highlight_of(box.node).related;
+      rows_.push_back({box.node, box.is_fold ? counted(size_of(box.node), "range") : labels[i],
+                       box.is_fold, is_subject});
     }
     drawn_.area = area;
     drawn_.prefix = prefix_;
@@ -701,17 +740,24 @@ class TreePainter {
            "max \u2192 " + now, "max changed"},
           width - px(9), Face::Small);
     }
-    if (!reason.empty())
-      return canvas_.is_at_rest() ? reason.briefest : short_reason(reason, width);
-    if (matches(node) && canvas_.is_at_rest()) return "matches " + watchers_of(node);
-    return is_new ? canvas_.fitting({"new, " + max, "new"}, width - px(9), Face::Small) : max;
+    if (!reason.empty()) return short_reason(reason, width);
+    const auto fitting = [&](const std::vector<std::string>& texts) {
+      return canvas_.fitting(texts, width - px(9), Face::Small);
+    };
+    if (matches(node)) return fitting({"matches " + watchers_of(node), "matches"});
+    if (is_on_path(node) && lookup_.key < range_of(node).begin)
+      return fitting({"start is above the key", "start > key"});
+    if (is_on_path(node) && before_end(lookup_.key, nodes_[node].place.largest_end))
+      return fitting({max + " > key", "max > key"});
+    return is_new ? fitting({"new, " + max, "new"}) : max;
   }
 
   void draw_node(std::size_t node, const std::string& label, const Rect& at) {
     const Highlight highlight = highlight_of(node);
     const bool is_skipped = has_lookup() && !is_visited(node);
     const Color fill = node_fill(node, highlight);
-    canvas_.outline(at, fill, node_pen(node, fill), fill == Color::Card ? 1 : 2, is_skipped);
+    canvas_.outline(at, fill, node_pen(node, fill),
+                    fill == Color::Card && !is_walked_to(node) ? 1 : 2, is_skipped);
     write_box(at, label, Face::MonoStrong,
               is_skipped && fill == Color::Card ? Color::Muted : Color::Text,
               node_detail(node, at.width()));
@@ -719,38 +765,22 @@ class TreePainter {
     drawn_.nodes[range_of(node)] = at;
     Item item = node_item(node);
     item.area = at;
-    canvas_.picture().item(item);
-    const bool is_new = edit_.added.size() == 1 && edit_.added.front() == range_of(node);
-    axis_.push_back({range_of(node),
-                     std::move(item),
-                     matches(node),
-                     false,
-                     {.touched = highlight.touched || is_new, .related = highlight.related}});
+    canvas_.picture().item(std::move(item));
+  }
+
+  void draw_rows(const Rect& area) {
+    draw_range_rows(canvas_, area, rows_, nodes_, lookup_, prefix_);
   }
 
   void draw_lower_part(Rect area) {
-    if (area.width() >= px(380) && has_single_keys()) {
+    if (has_single_keys() && (area.width() >= px(380) || !has_rows_below())) {
       const Rect map =
-          from_x(area, area.right() - std::max(px(kSingleKeyMap), area.width() * 0.27));
-
-      draw_single_key_map(canvas_, scene_, map.translated(0, -px(2)), lookup_, links_, prefix_);
+          from_x(area, area.right() - std::max(px(kSingleKeyMap), area.width() * 0.24));
+      draw_single_key_map(canvas_, scene_, map, lookup_, links_, prefix_);
       area.set_right(map.left() - px(14));
     }
-    const auto rank = [](const AxisRange& one) {
-      if (one.matches) return 0;
-      if (one.highlight.tint() != Color::None) return 1;
-      return 2;
-    };
-    std::ranges::stable_sort(axis_, {}, rank);
-    if (!lookup_.removed.empty()) {
-      const Interval& range = lookup_.removed.back();
-      const Item item{.name = text("Range {} left the tree{}", range_label(range), kTouchedSuffix)};
-      axis_.insert(axis_.begin(), {.range = range, .item = item, .is_removed = true});
-    }
-    bars_ = draw_key_axis(canvas_, scene_, area.adjusted(0, px(2), 0, 0), axis_, lookup_, prefix_);
+    if (has_rows_below()) draw_rows(area);
   }
-
-  bool lacks_bars() const { return bars_ > 0 && bars_ < nodes_.size(); }
 
   std::vector<std::string> footer_note() const {
     if (!lookup_.removed.empty()) {
@@ -760,22 +790,14 @@ class TreePainter {
       return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree",
               text("{} removed", counted(others + 1, "range")), ""};
     }
-    if (lacks_bars() && (prefix_.empty() || canvas_.is_at_rest())) {
-      const std::string share = text("{} of {}", bars_, counted(nodes_.size(), "range"));
-      return {text("Bars show {}, in key order", share), "Bars: " + share,
-              text("{} of {} bars", bars_, nodes_.size()), ""};
-    }
-    if (prefix_.empty()) return {bars_ == 0 ? "" : "Bars show the ranges in key order", ""};
-    return {"Ranges under " + key_text(prefix_) + ", in key order", "under " + key_text(prefix_)};
+    if (prefix_.empty()) return {""};
+    return {"Ranges under " + key_text(prefix_), "under " + key_text(prefix_), ""};
   }
 
   void draw_footer(Rect line) {
     const Rect field(line.left() - px(2), line.top(), std::min(px(260), line.width() * 0.42),
                      line.height());
-    canvas_.field({field, "lookup", scene_.view.lookup, "Look up any key"},
-                  has_lookup() && scene_.view.lookup.empty() && !canvas_.is_at_rest()
-                      ? key_text(lookup_.key)
-                      : "");
+    canvas_.field({field, "lookup", scene_.view.lookup, "Look up any key"}, {});
     line = from_x(line, field.right() + px(10));
     if (!moves_.empty()) {
       const std::string moves = counted(moves_.size(), "move");
@@ -784,6 +806,11 @@ class TreePainter {
           canvas_.fitting({"Step through " + moves, moves}, line.width() - px(50),
                           Face::DenseStrong),
           {.name = text("Step through the {} of this change", moves), .view_action = "move 0"});
+    } else if (lookup_.path.size() > 1) {
+      canvas_.link(
+          line,
+          canvas_.fitting({"Node by node", "Nodes"}, line.width() - px(50), Face::DenseStrong),
+          {.name = "Step through the lookup, node by node", .view_action = "move 1"});
     }
     if (!nodes_.empty()) canvas_.controls(line);
     canvas_.member_link(line, line.width());
@@ -794,7 +821,6 @@ class TreePainter {
           line, other + " tree",
           {.name = text("Show the tree of the {} group", other), .view_action = "toggle unsynced"});
     }
-    if (canvas_.is_at_rest() && (!lacks_bars() || !lookup_.removed.empty())) return;
     const std::string note = canvas_.fitting(footer_note(), line.width());
     canvas_.write(line,
                   elide_middle(note, {*scene_.metrics.measurer, Face::Dense, line.width() - 2}),
@@ -804,17 +830,14 @@ class TreePainter {
   }
 
   std::string subtitle() const {
-    if (!has_lookup() && canvas_.is_at_rest() && !lookup_.is_unsynced) return {};
     if (!has_lookup()) return text("{} group: {}", group_name(), counted(nodes_.size(), "range"));
     const std::size_t hits = nodes_.empty() ? 0 : looks_below(whole_root_).matches;
     const bool has_prefix =
         lookup_.key.view().size() > prefix_.size() && lookup_.key.view().starts_with(prefix_);
-    const std::string key =
-        elide_middle(key_text(lookup_.key.view().substr(has_prefix ? prefix_.size() : 0)),
-                     {*scene_.metrics.measurer, Face::Dense,
-                      std::max(px(60), canvas_.width() - px(canvas_.is_at_rest() ? 320 : 470))});
+    const std::string key = elide_middle(
+        key_text(lookup_.key.view().substr(has_prefix ? prefix_.size() : 0)),
+        {*scene_.metrics.measurer, Face::Dense, std::max(px(60), canvas_.width() - px(470))});
     const std::string what = lookup_.source == TreeLookup::Source::Write ? "lookup of " : "trying ";
-    if (canvas_.is_at_rest() && !lookup_.is_unsynced) return what + key;
     if (nodes_.empty()) return text("{}{}: the tree is empty", what, key);
     return text("{}{}{}: {} of {} visited, {}", lookup_.is_unsynced ? "unsynced, " : "", what, key,
                 with_commas(lookup_.looks.size()), counted(nodes_.size(), "node"),
@@ -831,9 +854,9 @@ class TreePainter {
   std::size_t root_ = 0;  // of what is shown
   FoldedTree layout_;
   std::vector<Rect> places_;  // of the layout's boxes
-  std::vector<AxisRange> axis_;
-  std::size_t bars_ = 0;  // that found room on the axis
-  TreeEdit edit_;         // all of it, or the shown move
+  std::vector<RangeRow> rows_;
+  std::optional<std::size_t> walked_;  // how many of the lookup's nodes are shown; unset = all
+  TreeEdit edit_;                      // all of it, or the shown move
   std::vector<TreeMove> moves_;
   std::optional<std::size_t> move_;  // how many of them are shown; unset = their result
   std::optional<Interval> passed_;   // by the shown move

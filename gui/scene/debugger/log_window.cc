@@ -1,6 +1,7 @@
 #include "gui/scene/debugger/log_window.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 
 #include "base/strings/split.h"
@@ -8,6 +9,7 @@
 #include "explain/narration/entry_durability.h"
 #include "explain/narration/plain_names.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "sim/world_lookups.h"
@@ -89,6 +91,20 @@ std::vector<std::uint64_t> named_indexes(const Scene& scene, std::size_t columns
   return out;
 }
 
+std::vector<std::pair<std::uint32_t, std::uint64_t>> compared_places(const Scene& scene) {
+  if (scene.comparison == nullptr) return {};
+  const std::uint32_t member = scene.comparison->member;
+  if (const auto* count = compared<CommitCount>(scene))
+    return {{member, count->entry.index.value()}};
+  if (const auto* wait = compared<ReadIndexWait>(scene))
+    return {{member, wait->read_index.value()}};
+  if (const auto* last = compared<LastEntries>(scene))
+    return {{last->candidate, last->theirs.index.value()}, {member, last->own.index.value()}};
+  const auto* check = compared<ConsistencyCheck>(scene);
+  if (check == nullptr) return {};
+  return {{check->leader, check->previous.index.value()}, {member, check->previous.index.value()}};
+}
+
 const narration::StateChange* change_of_member(ShownChanges changes, std::uint32_t no) {
   std::erase_if(changes, [&](const narration::StateChange* one) { return one->member != no; });
   return main_change(changes);
@@ -111,7 +127,8 @@ void fill_row_effects(std::vector<LogRow>& rows, std::uint64_t first) {
 
 }  // namespace
 
-LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(sim::leader_number(scene.now)) {
+LogWindow::LogWindow(const Scene& scene)
+    : scene_(scene), leader_(sim::leader_number(scene.now)), compared_(compared_places(scene)) {
   const ShownChanges changes = shown_changes(scene, ChangeView::Logs);
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     LogRow row{.no = no,
@@ -160,7 +177,7 @@ bool LogWindow::keep_columns(std::size_t count, std::uint64_t selected) {
   std::erase_if(kept, [&](std::uint64_t index) { return index > last_; });
   if (kept.empty()) return false;
   while (kept.size() < count && kept.back() < last_) kept.push_back(kept.back() + 1);
-  std::vector<std::uint64_t> subject = named_indexes(scene_, count);
+  std::vector<std::uint64_t> subject = subject_indexes(count);
   if (subject.empty() && followed_ != nullptr) subject.push_back(followed_->touched);
   for (const LogRow& row : rows_) subject.push_back(changed_span(row).last.value());
   subject.push_back(selected);
@@ -184,7 +201,7 @@ void LogWindow::follow_subject(std::size_t count, std::uint64_t selected) {
     choose_matching(count, window_end_);
   }
   std::vector<std::uint64_t> pinned_indexes;
-  if (!scene_.view.column) pinned_indexes = named_indexes(scene_, count);
+  if (!scene_.view.column) pinned_indexes = subject_indexes(count);
   if (!scene_.view.column && followed_ != nullptr) pinned_indexes.push_back(touched);
   if (!scene_.view.column && typed_index) pinned_indexes.push_back(*typed_index);
   pinned_indexes.push_back(selected);
@@ -193,7 +210,38 @@ void LogWindow::follow_subject(std::size_t count, std::uint64_t selected) {
     const narration::EntrySpan changed = changed_span(row);
     pinned_indexes.insert(pinned_indexes.end(), {row.touched, changed.last.value()});
   }
+  // However long the logs are, the place where they diverge stays in sight.
+  if (const std::uint64_t conflict = first_conflict();
+      conflict != 0 && !scene_.view.column && scene_.view.filter.empty())
+    pinned_indexes.insert(pinned_indexes.end(), {window_end_, conflict, conflict - 1});
   pin(pinned_indexes, count);
+}
+
+// What the sentence names, and what the step compared.
+std::vector<std::uint64_t> LogWindow::subject_indexes(std::size_t count) const {
+  std::vector<std::uint64_t> out = named_indexes(scene_, count);
+  const auto both_ends = static_cast<std::ptrdiff_t>(std::min<std::size_t>(out.size(), 2));
+  out.insert_range(out.begin() + both_ends, compared_ | std::views::values);
+  return out;
+}
+
+// The first index at which a log differs from the leader's; 0 if none does. Conflicts reach to the end of a log.
+std::uint64_t LogWindow::first_conflict() const {
+  std::uint64_t out = 0;
+  for (const LogRow& row : rows_) {
+    const auto indexes =
+        std::views::iota(row.log.first(), std::max(row.log.first(), row.log.last() + 1));
+    const auto found = std::ranges::partition_point(indexes, [&](std::uint64_t index) {
+      const raftpb::Entry* entry = row.log.at(index);
+      return entry == nullptr || !conflicts(row, *entry);
+    });
+    if (found != indexes.end() && (out == 0 || *found < out)) out = *found;
+  }
+  return out;
+}
+
+bool LogWindow::is_compared(std::uint32_t member, std::uint64_t index) const {
+  return std::ranges::contains(compared_, std::pair(member, index));
 }
 
 // Keys and values are stored verbatim in an entry, so it need not be decoded to be searched.

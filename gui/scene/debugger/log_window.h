@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "gui/scene/base/key_labels.h"
@@ -47,6 +48,8 @@ class LogWindow {
   // A row that has the entry, preferably that of member `no`; null if there is none.
   const LogRow* row_with(std::uint64_t index, std::uint32_t no) const;
 
+  // Whether the last step's comparison looked at this place in the member's log, even if no entry is there.
+  bool is_compared(std::uint32_t member, std::uint64_t index) const;
   bool conflicts(const LogRow& row, const raftpb::Entry& entry) const;
   // Whether applying the entry failed on the member, or created no revision although it did on another member.
   bool was_refused(const LogRow& row, std::uint64_t index) const;
@@ -54,6 +57,8 @@ class LogWindow {
  private:
   bool keep_columns(std::size_t count, std::uint64_t selected);
   void follow_subject(std::size_t count, std::uint64_t selected);
+  std::vector<std::uint64_t> subject_indexes(std::size_t count) const;
+  std::uint64_t first_conflict() const;
   void choose_matching(std::size_t count, std::uint64_t end);
   void pin(const std::vector<std::uint64_t>& pinned_indexes, std::size_t count);
 
@@ -64,6 +69,7 @@ class LogWindow {
   std::uint64_t last_ = 0;
   std::uint64_t window_end_ = 0;
   std::vector<std::uint64_t> columns_;
+  std::vector<std::pair<std::uint32_t, std::uint64_t>> compared_;  // members and indexes
 };
 
 // A word that fits into a narrow cell, such as "put" or "conf"; empty if there is none.

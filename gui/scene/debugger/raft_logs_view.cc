@@ -1,5 +1,5 @@
 // The Raft logs view: one row for each member and one column for each index, with the commit and
-// applied indexes under each row and the selected entry described at the bottom.
+// applied indexes under each row. Below the rows are the verdict (log_verdicts.h) and the selected entry.
 #include <algorithm>
 #include <cmath>
 #include <set>
@@ -14,7 +14,9 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/changes/change_marks.h"
 #include "gui/scene/changes/change_text.h"
+#include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/debugger/debugger_views.h"
+#include "gui/scene/debugger/log_verdicts.h"
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/debugger/selection_links.h"
 #include "gui/scene/queries/entry_effects.h"
@@ -69,6 +71,10 @@ class LogPainter {
       draw_row(row, next_line());
       if (noted_.contains(row.no)) draw_change(*row.change, next_line());
     }
+    if (verdict_height_ > 0) {
+      draw_log_verdict(canvas_, scene_, window_, canvas_.line_at(rows_bottom(), verdict_height_),
+                       left_, step_);
+    }
     canvas_.picture().end_part();
     draw_footer();
     return canvas_.finish(subtitle());
@@ -77,6 +83,9 @@ class LogPainter {
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
   double x_of(std::size_t column) const { return left_ + step_ * static_cast<double>(column); }
+  double rows_bottom() const {
+    return top_ + pitch_ * static_cast<double>(row_count_ + noted_.size());
+  }
   const std::vector<std::uint64_t>& columns() const { return window_.columns(); }
 
   double room_below_cells() const {
@@ -114,7 +123,7 @@ class LogPainter {
     const auto members = static_cast<double>(window_.rows().size());
     footer_lines_ = footer_lines;
     bottom_ = canvas_.height() - px(kLogFooterLine) * footer_lines_ - px(footer_lines_ > 0 ? 4 : 0);
-    const double high = bottom_ - top_;
+    const double high = bottom_ - top_ - verdict_height_;
     row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0, members));
     pitch_ = std::min(px(canvas_.height() > px(260) ? 220 : 58),
                       high / static_cast<double>(row_count_ + noted_.size()));
@@ -127,9 +136,19 @@ class LogPainter {
     return free - px(kLogFooterLine) >= lines * px(kTightLogRow) ? 1 : 0;
   }
 
+  // An external program does not report its matchIndex values, and a lab's question must not be given away.
+  double choose_verdict_height() const {
+    if (scene_.hides_commit || !scene_.now.config().program.empty()) return 0;
+    const double free = canvas_.height() - px(kLogHeader + kLogFooterLine + 4);
+    const auto members = static_cast<double>(window_.rows().size());
+    if (free - px(kTallVerdictStrip) >= (members + 1) * px(46)) return px(kTallVerdictStrip);
+    return free - px(kLowVerdictStrip) >= members * px(24) ? px(kLowVerdictStrip) : 0;
+  }
+
   void lay_out_rows() {
     top_ = px(kLogHeader);
-    const double free = canvas_.height() - top_ - px(4);
+    verdict_height_ = choose_verdict_height();
+    const double free = canvas_.height() - top_ - px(4) - verdict_height_;
     fit_rows(footer_line_count(free));
     // The line of a change must not cost the cells their contents, which the reader needs most at that step.
     is_usually_tall_ = is_two_line_cell();
@@ -279,7 +298,8 @@ class LogPainter {
   }
 
   void draw_header() {
-    const double end = top_ + pitch_ * static_cast<double>(row_count_ + noted_.size());
+    const double end = rows_bottom();
+    const auto* count = compared<CommitCount>(scene_);
     const std::uint64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->touched;
     const auto anchor =
         static_cast<std::size_t>(std::ranges::find(columns(), followed) - columns().begin());
@@ -289,7 +309,11 @@ class LogPainter {
       related_.push_back(highlight.related);
       const Rect band(x_of(i) - px(2), px(2), step_, end - px(3));
       begin(text("selected column {}", index));
-      if (highlight.related) canvas_.outline(band, kRelatedTint, Color::None, 1, false);
+      const bool is_counted = count != nullptr && count->entry.index == Index(index);
+      if (highlight.related || is_counted) {
+        canvas_.outline(band.adjusted(0, 0, 0, is_counted ? verdict_height_ : 0), kRelatedTint,
+                        Color::None, 1, false);
+      }
       begin(text("index {}", index));
       if (i > 0 && columns()[i - 1] + 1 != index) {
         canvas_.picture().line(band.top_left(), band.bottom_left(), Color::Frame, 1, true);
@@ -478,9 +502,10 @@ class LogPainter {
     const server::VolatileState* memory = row.log.running();
     for (std::size_t i = 0; i < columns().size(); ++i) {
       const Rect cell(x_of(i), y, step_ - px(4), 0);
-      // At rest, the end of the commit bar stands for lastApplied too, unless that lags.
+      // The end of the commit bar stands for lastApplied too, unless that lags.
       if (memory != nullptr && columns()[i] == applied_of(row) &&
-          (!canvas_.is_at_rest() || applied_of(row) != row.log.committed())) {
+          applied_of(row) != row.log.committed()) {
+        has_applied_ = true;
         begin(text("n{} lastApplied", row.no));
         draw_applied_marker(cell.centre());
       }
@@ -545,6 +570,22 @@ class LogPainter {
     return false;
   }
 
+  Color compared_color() const {
+    const bool waits =
+        compared<CommitCount>(scene_) != nullptr || compared<ReadIndexWait>(scene_) != nullptr;
+    return scene_.comparison->held || waits ? Color::Accent : Color::Bad;
+  }
+
+  // The step looked for an entry that the member does not have.
+  void draw_missing(const LogRow& row, std::uint64_t index, const Rect& at) {
+    canvas_.outline(at, Color::None, compared_color(), 1.6, true);
+    canvas_.write(at, canvas_.fitting({"no entry", "none", ""}, at.width() - px(6), Face::Small),
+                  compared_color(), Face::Small, Align::Centre);
+    canvas_.picture().item({.area = at,
+                            .name = text("n{} index {}: no entry{}", row.no, index, kTouchedSuffix),
+                            .ref = {.kind = Ref::Kind::Entry, .member = row.no, .number = index}});
+  }
+
   // An entry that the step removed, or that the leader has sent and the member has not received.
   bool draw_absent(const LogRow& row, std::uint64_t index, const Rect& at) {
     const raftpb::Entry* ghost = ghost_at(row.change, index);
@@ -555,8 +596,12 @@ class LogPainter {
     const bool was_there =
         ghost == nullptr && entry_at(scene_.running_before(row.no), index) != nullptr;
     const bool is_sent = row.log.running() != nullptr && is_in_flight(row.no, index);
-    if (!was_there && !is_sent) return false;
+    if (!was_there && !is_sent && !window_.is_compared(row.no, index)) return false;
     begin(text("n{} absent {}", row.no, index));
+    if (!was_there && window_.is_compared(row.no, index)) {
+      draw_missing(row, index, at);
+      return true;
+    }
     canvas_.outline(at, was_there ? Color::RemovedTint : Color::None,
                     was_there ? Color::Bad : Color::Wire, 1, was_there);
     const std::string label = was_there ? "lost" : "sent";
@@ -677,14 +722,21 @@ class LogPainter {
                          .unsynced = memory != nullptr && !is_on_disk(*memory, entry.index),
                          .conflicts = window_.conflicts(row, entry),
                          .refused = window_.was_refused(row, index)};
-    const Highlight highlight{.touched = index == row.touched, .related = is_related};
+    const bool is_compared = window_.is_compared(row.no, index);
+    const Highlight highlight{.touched = index == row.touched || is_compared,
+                              .related = is_related};
+    has_unsynced_ |= look.unsynced;
+    has_conflict_ |= look.conflicts;
     if (look.refused) refused_ = std::max(refused_, index);
     begin_entry(row.no, entry);
     // If the headline names entries, those are the subject, and their marks stand alone.
-    const bool is_subject = highlight.touched &&
+    const bool is_subject = index == row.touched &&
                             !scene_.evidence.names(narration::NamedItem::Kind::Entries) &&
                             index == window_.followed()->touched;
+    has_outlined_ |= is_subject;
     draw_cell(at, look, is_subject);
+    canvas_.outline(at, Color::None, is_compared ? compared_color() : Color::None, 2,
+                    look.unsynced);
     write_cell(at, entry, look);
     auto [summary, is_new] = summaries_.try_emplace(key_of(entry));
     if (is_new) summary->second = entry_summary(scene_.now, entry);
@@ -794,10 +846,8 @@ class LogPainter {
                                                          : "used in the last step";
   }
 
-  // Without a selection, the entry of the last step is described only in the text form and in a panel that is in use.
-  bool shows_details() const {
-    return links_.entry != 0 || (!canvas_.is_at_rest() && footer_lines_ == 2);
-  }
+  // In a footer of one line, the legend has the room unless an entry is selected.
+  bool shows_details() const { return links_.entry != 0 || footer_lines_ == 2; }
 
   void draw_details(Rect line) {
     const LogRow* followed = window_.followed();
@@ -850,20 +900,20 @@ class LogPainter {
       canvas_.legend_item(line, label, draw_sample);
     };
     Picture& picture = canvas_.picture();
-    const bool is_tight = line.width() < px(refused_ != 0 || has_snapshot_ ? 470 : 390);
-    add(is_tight ? "commit" : "commitIndex",
+    add(scene_.hides_commit ? "commitIndex" : "committed",
         [&](const Rect& at) { draw_commit_bar(canvas_, at.adjusted(0, px(4.5), 0, -px(4.5))); });
-    add(is_tight ? "applied" : "lastApplied",
-        [&](const Rect& at) { draw_applied_marker(at.centre()); });
+    if (has_applied_) add("lastApplied", [&](const Rect& at) { draw_applied_marker(at.centre()); });
     if (refused_ != 0)
       add("refused", [&](const Rect& at) { draw_cell(at, {.refused = true}, false); });
-    if (scene_.now.config().program.empty()) {
+    if (has_unsynced_ && scene_.now.config().program.empty()) {
       add("not fsynced",
           [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Muted, 1, true); });
     }
-    add(canvas_.fitting({has_snapshot_ ? "conflict" : "conflicts with leader", "conflict"},
-                        line.width() - px(20), Face::Small),
-        [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Bad, 2, false); });
+    if (has_conflict_) {
+      add(canvas_.fitting({"conflicts with leader", "conflict"}, line.width() - px(20),
+                          Face::Small),
+          [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Bad, 2, false); });
+    }
     if (has_snapshot_) {
       add("snapshot",
           [&](const Rect& at) { picture.box(Rect::around(at.centre(), px(2.5)), Color::Muted); });
@@ -871,12 +921,10 @@ class LogPainter {
     if (has_blocked_) {
       add("AppendEntries blocked", [&](const Rect& at) { draw_pause_sign(at.centre()); });
     }
-    if (const LogRow* followed = window_.followed()) {
-      add(touch_legend(*followed),
+    if (has_outlined_) {
+      add(touch_legend(*window_.followed()),
           [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Accent, 1.6, false); });
     }
-    add("selected",
-        [&](const Rect& at) { canvas_.outline(at, kRelatedTint, Color::None, 1, false); });
   }
 
   void draw_footer() {
@@ -888,28 +936,20 @@ class LogPainter {
     Rect tools = canvas_.line_at(canvas_.height() - px(kLogFooterLine + 1), px(kLogFooterLine));
     canvas_.controls(tools);
     if (tools.width() >= px(260)) {
-      const Rect field(tools.left() - px(2), tools.top(),
-                       px(links_.entry != 0 && footer_lines_ == 1 ? 66 : 130), px(21));
+      const double wide = px(links_.entry != 0 && footer_lines_ == 1 ? 66 : 130);
+      const Rect field(tools.right() - wide, tools.top(), wide, px(21));
       canvas_.field({field, "filter", scene_.view.filter, "Key, value or index"}, {});
-      tools = from_x(tools, field.right() + px(10));
+      tools.set_right(field.left() - px(10));
     }
     draw_details(footer_lines_ == 2 ? canvas_.line_at(bottom_ + px(3), px(kLogFooterLine)) : tools);
     if (footer_lines_ == 2 || !shows_details()) draw_legend(tools);
   }
 
-  const char* following_suffix() const {
-    if (scene_.view.column || !scene_.view.filter.empty()) return "";
-    if (window_.window_end() == window_.last()) return ", following the newest";
-    return scene_.held_framing() == nullptr ? ", following this step" : "";
-  }
-
   std::string subtitle() const {
     if (columns().empty()) return "no entries";
-    if (canvas_.is_at_rest() && columns().back() == window_.last()) return {};
-    const char* where = following_suffix();
     const bool is_whole = columns().back() == window_.last();
-    return text("entries {} to {}{}{}", columns().front(), columns().back(),
-                is_whole ? "" : text(" of {}", window_.last()), where);
+    return text("entries {} to {}{}", columns().front(), columns().back(),
+                is_whole ? "" : text(" of {}", window_.last()));
   }
 
   const Scene& scene_;
@@ -930,11 +970,17 @@ class LogPainter {
   double pitch_ = 0;
   double step_ = 0;
   double cell_height_ = 0;
+  double verdict_height_ = 0;
   bool has_status_ = true;
   bool is_usually_tall_ = false;  // the cells have two lines, unless changes take their room
   bool has_large_text_ = false;
+  // The legend explains only what is drawn.
   bool has_snapshot_ = false;
   bool has_blocked_ = false;
+  bool has_applied_ = false;
+  bool has_unsynced_ = false;
+  bool has_conflict_ = false;
+  bool has_outlined_ = false;
   std::uint64_t refused_ = 0;  // the newest visible entry that a member refused
 };
 

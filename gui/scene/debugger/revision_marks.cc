@@ -6,6 +6,7 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/changes/change_marks.h"
 #include "gui/scene/changes/change_text.h"
+#include "gui/scene/debugger/record_notes.h"
 #include "gui/scene/queries/entry_effects.h"
 
 namespace orrery::scene {
@@ -23,7 +24,7 @@ const KeyRecord* record_seen_at(const KeyLine& row, std::int64_t revision) {
 class RevisionMarker {
  public:
   RevisionMarker(Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid)
-      : canvas_(canvas), window_(window), grid_(grid), change_(*window.change()) {
+      : canvas_(canvas), window_(window), grid_(grid) {
     const double high = canvas.px(kRevisionTagLine);
     const double top = std::min(y_of(window.rows().size()), grid.bottom - high);
     tag_line_ = Rect(canvas.px(6), top, canvas.width() - canvas.px(12), high);
@@ -31,27 +32,31 @@ class RevisionMarker {
 
   void draw() {
     canvas_.picture().begin({.name = "change mark", .quiet = true});
-    if (const auto* read = change_.as<narration::RevisionRead>()) draw_read(*read);
-    if (const auto* failed = change_.as<narration::CompareFailed>()) draw_compare(*failed);
+    if (const narration::CompareFailed* passed = window_.passed_compare()) {
+      const std::string verdict = compare_verdict(*passed, true);
+      labels_ = {"txn compare " + verdict, verdict, "compare holds"};
+      draw_compare(*passed, Color::Accent);
+    } else {
+      const narration::StateChange& change = *window_.change();
+      labels_ = change_labels(change);
+      if (const auto* read = change.as<narration::RevisionRead>()) draw_read(*read);
+      if (const auto* failed = change.as<narration::CompareFailed>())
+        draw_compare(*failed, Color::Bad);
+    }
     canvas_.picture().end_part();
   }
 
  private:
   double y_of(std::size_t row) const { return grid_.top + grid_.pitch * static_cast<double>(row); }
-  double x_of(std::int64_t revision) const {
-    if (revision < window_.first()) return grid_.left;
-    return grid_.first_left + grid_.step * static_cast<double>(revision - window_.first());
-  }
+  double x_of(std::int64_t revision) const { return grid_.x_of(window_, revision); }
   bool has_column(std::int64_t revision) const {
     return revision >= window_.first() && revision <= window_.last();
   }
 
-  void draw_label(double x, Color color) {
-    draw_tag_near(canvas_, tag_line_, x, change_labels(change_), color);
-  }
+  void draw_label(double x, Color color) { draw_tag_near(canvas_, tag_line_, x, labels_, color); }
 
   Rect ring_record(std::size_t row, const KeyRecord& record, Color color) {
-    const double high = std::min(canvas_.px(34), grid_.pitch);
+    const double high = std::min(canvas_.px(kRecordBox + 3), grid_.pitch);
     const Rect at(x_of(record.revision), y_of(row) + (grid_.pitch - high) / 2, grid_.step, high);
     canvas_.outline(at, Color::None, color, 2, false);
     return at;
@@ -71,35 +76,57 @@ class RevisionMarker {
     if (read.error) return;
     const Interval range = interval_of(read.key, read.range_end);
     for (std::size_t i = 0; i < window_.rows().size(); ++i) {
-      const KeyLine& row = window_.rows()[i];
-      const KeyRecord* seen = range.holds(row.key) ? record_seen_at(row, read.revision) : nullptr;
-      if (seen == nullptr) continue;
-      const Rect at = ring_record(i, *seen, color);
-      canvas_.picture().line({at.right(), at.centre().y()}, {x, at.centre().y()}, color, 2);
-      canvas_.picture().item({.area = Rect::around({x, at.centre().y()}, canvas_.px(3)),
-                              .name = text("The read sees the record of {} from revision {}",
-                                           key_text(row.key), seen->revision)});
+      if (range.holds(window_.rows()[i].key)) draw_read_of_key(i, read.revision, x);
     }
   }
 
-  void draw_compare(const narration::CompareFailed& failed) {
+  void draw_read_of_key(std::size_t index, std::int64_t revision, double x) {
+    const KeyLine& row = window_.rows()[index];
+    const KeyRecord* seen = record_seen_at(row, revision);
+    if (seen == nullptr || seen->tombstone) {
+      if (seen != nullptr) ring_record(index, *seen, Color::Accent);
+      if (seen != nullptr && seen->revision == revision) return;
+      const Rect cell(x - grid_.step, y_of(index), grid_.step - canvas_.px(4), grid_.pitch);
+      const std::vector<std::string> gone{"deleted by then", "gone", ""};
+      const std::vector<std::string> unborn{"no record yet", "not yet", ""};
+      canvas_.write(cell,
+                    canvas_.fitting(seen == nullptr ? unborn : gone, cell.width() - 4, Face::Small),
+                    Color::Accent, Face::Small, Align::Right);
+      return;
+    }
+    const Rect at = ring_record(index, *seen, Color::Accent);
+    canvas_.picture().line({at.right(), at.centre().y()}, {x, at.centre().y()}, Color::Accent, 2);
+    canvas_.picture().circle({x, at.centre().y()}, canvas_.px(3.5), Color::Accent);
+    canvas_.picture().item({.area = Rect::around({x, at.centre().y()}, canvas_.px(3)),
+                            .name = text("The read sees the record of {} from revision {}",
+                                         key_text(row.key), seen->revision)});
+    // A note beside the record would hide the line to it, which says the same.
+    if (grid_.pitch < canvas_.px(kRowWithNote)) return;
+    draw_record_note(
+        canvas_, window_, grid_, index, seen->revision,
+        seen->revision < window_.first()
+            ? std::vector{text("revision {}", seen->revision), text("rev {}", seen->revision)}
+            : std::vector{text("the last up to {}", revision), text("last by {}", revision)},
+        Color::Accent);
+  }
+
+  void draw_compare(const narration::CompareFailed& failed, Color color) {
     const auto row = std::ranges::find(window_.rows(), failed.key, &KeyLine::key);
     const KeyRecord* found = row == window_.rows().end() || !failed.record
                                  ? nullptr
                                  : record_seen_at(*row, failed.record->mod_revision);
     if (found == nullptr || found->revision != failed.record->mod_revision)
-      return draw_label(grid_.left, Color::Bad);
+      return draw_label(grid_.left, color);
     const Rect at =
-        ring_record(static_cast<std::size_t>(row - window_.rows().begin()), *found, Color::Bad);
-    canvas_.picture().line(at.bottom_right(), {at.right(), tag_line_.centre().y()}, Color::Bad,
-                           1.5);
-    draw_label(at.right(), Color::Bad);
+        ring_record(static_cast<std::size_t>(row - window_.rows().begin()), *found, color);
+    canvas_.picture().line(at.bottom_right(), {at.right(), tag_line_.centre().y()}, color, 1.5);
+    draw_label(at.right(), color);
   }
 
   Canvas& canvas_;
   const RevisionWindow& window_;
   const RevisionGrid& grid_;
-  const narration::StateChange& change_;
+  std::vector<std::string> labels_;  // of the tag
   Rect tag_line_;
 };
 

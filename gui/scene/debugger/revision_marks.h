@@ -1,5 +1,5 @@
 // Draws a change into the Revisions view: a line at the revision that a read sees, with the records that it found, or
-// the record that failed a compare.
+// the record that decided a compare.
 #pragma once
 
 #include <cstdint>
@@ -22,9 +22,15 @@ struct RevisionGrid {
   double top = 0;
   double pitch = 0;
   double bottom = 0;
+
+  // The left edge of a revision's column. requires: the window is not filtered
+  double x_of(const RevisionWindow& window, std::int64_t revision) const {
+    if (revision < window.first()) return left;
+    return first_left + step * static_cast<double>(revision - window.first());
+  }
 };
 
-// requires: the window has a change
+// requires: window.has_mark()
 void draw_revision_change(Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid);
 
 }  // namespace orrery::scene

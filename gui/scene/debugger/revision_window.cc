@@ -8,6 +8,7 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/changes/shown_changes.h"
+#include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/entry_effects.h"
@@ -109,14 +110,6 @@ const mvcc::CompactionJob* running_job(const server::VolatileState* memory) {
                                                            : &memory->compact.jobs.front().job;
 }
 
-// The revision at which the change is drawn; 0 if it has none.
-std::int64_t revision_of_change(const narration::StateChange* change) {
-  if (change == nullptr) return 0;
-  if (const auto* read = change->as<narration::RevisionRead>()) return read->revision;
-  const auto* failed = change->as<narration::CompareFailed>();
-  return failed != nullptr && failed->record ? failed->record->mod_revision : 0;
-}
-
 // A compaction has a bar of its own.
 const narration::StateChange* change_to_mark(const Scene& scene) {
   ShownChanges changes = shown_changes(scene, ChangeView::Revisions);
@@ -156,6 +149,8 @@ RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
       before_(sim::find_running(scene.before, scene.member)),
       change_(change_to_mark(scene)),
       filter_(parse_key_text(scene.view.filter)) {
+  const auto* txn = compared<TxnCompare>(scene);
+  if (txn != nullptr && scene.comparison->held && filter_.empty()) passed_ = &txn->finding;
   if (memory_ != nullptr) {
     backend_ = &memory_->backend;
     newest_ = newest_revision(*memory_);
@@ -213,17 +208,29 @@ std::uint64_t RevisionWindow::pending_count() const {
   return ahead - std::min(ahead, kept_ahead);
 }
 
+const narration::CompareFailed* RevisionWindow::compare() const {
+  return passed_ != nullptr || change_ == nullptr ? passed_
+                                                  : change_->as<narration::CompareFailed>();
+}
+
+// The revision at which the read or the compare is drawn; 0 if there is none.
+std::int64_t RevisionWindow::marked_revision() const {
+  if (compare() != nullptr) return compare()->record ? compare()->record->mod_revision : 0;
+  const auto* read = change_ == nullptr ? nullptr : change_->as<narration::RevisionRead>();
+  return read == nullptr ? 0 : read->revision;
+}
+
 // The revision that the sentence names, or else the one that the step wrote or read; 0 if there is none.
 std::int64_t RevisionWindow::subject_revision() const {
   if (const auto* named = scene_.evidence.find(narration::NamedItem::Kind::Revision))
     return static_cast<std::int64_t>(named->number);
-  return newest_ > newest_before_ ? newest_ : revision_of_change(change_);
+  return newest_ > newest_before_ ? newest_ : marked_revision();
 }
 
 // The revision at which the window should end. It is the same for all of a compaction, whose bar shows the progress.
 std::int64_t RevisionWindow::followed_revision(std::int64_t columns) const {
   if (newest_ > newest_before_) return last_possible_;
-  std::int64_t changed = revision_of_change(change_);
+  std::int64_t changed = marked_revision();
   if (changed == 0 && compaction_) changed = compaction_->revision;
   return changed == 0 || changed + columns > last_possible_ ? last_possible_ : changed + 1;
 }
@@ -271,10 +278,14 @@ void RevisionWindow::offer_touched_keys(std::size_t max_rows) {
 }
 
 void RevisionWindow::offer_keys_of_change(std::size_t max_rows) {
-  if (change_ == nullptr || memory_ == nullptr) return;
+  if (!has_mark() || memory_ == nullptr) return;
   const mvcc::TreeIndex::Map& keys = memory_->store.index().keys();
-  const auto* failed = change_->as<narration::CompareFailed>();
-  if (failed != nullptr && keys.contains(mvcc::KeyQuery(failed->key))) offer(failed->key);
+  if (compare() != nullptr) {
+    if (keys.contains(mvcc::KeyQuery(compare()->key))) offer(compare()->key);
+    return;
+  }
+  const auto* choice = compared<RecordChoice>(scene_);
+  if (choice != nullptr && keys.contains(mvcc::KeyQuery(choice->key))) offer(choice->key);
   const auto* read = change_->as<narration::RevisionRead>();
   if (read == nullptr) return;
   const Interval range = interval_of(read->key, read->range_end);
@@ -418,7 +429,7 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
   reveal_keys(wanted, rows, true);
   if (holds && !scene_.view.row) {
     for (const std::string& key : scene_.held_framing()->keys) wanted.emplace_back(key);
-    reveal_keys(wanted, rows, newest_ > newest_before_ || change_ != nullptr);
+    reveal_keys(wanted, rows, newest_ > newest_before_ || has_mark());
   }
   if (!rows_.empty()) main_key_ = rows_.front().key;
   std::ranges::sort(rows_, {}, [](const KeyLine& row) { return row.key.view(); });

@@ -17,6 +17,7 @@
 #include "gui/scene/debugger/selection_links.h"
 
 namespace orrery::narration {
+struct CompareFailed;
 struct StateChange;
 }  // namespace orrery::narration
 
@@ -82,6 +83,9 @@ class RevisionWindow {
   const KeyLine& main_row() const;
   // The read or failed compare to draw; null if there is none.
   const narration::StateChange* change() const { return change_; }
+  // A compare that the last step found true; null if there is none.
+  const narration::CompareFailed* passed_compare() const { return passed_; }
+  bool has_mark() const { return change_ != nullptr || passed_ != nullptr; }
   std::size_t first_row() const { return first_row_; }
   std::size_t row_total() const { return row_total_; }
 
@@ -96,6 +100,8 @@ class RevisionWindow {
 
   void read_from_disk();
   void find_missing_writes();
+  const narration::CompareFailed* compare() const;
+  std::int64_t marked_revision() const;
   std::int64_t subject_revision() const;
   std::int64_t followed_revision(std::int64_t columns) const;
   std::int64_t window_end(std::int64_t columns) const;
@@ -121,6 +127,7 @@ class RevisionWindow {
   const server::VolatileState* memory_;
   const server::VolatileState* before_;
   const narration::StateChange* change_;
+  const narration::CompareFailed* passed_ = nullptr;
   Bytes filter_;
   std::shared_ptr<const StoredRecords> on_disk_;
   const backend::Backend* backend_ = nullptr;

@@ -11,6 +11,7 @@
 #include "gui/scene/debugger/compaction_bar.h"
 #include "gui/scene/debugger/compared_revisions_view.h"
 #include "gui/scene/debugger/debugger_views.h"
+#include "gui/scene/debugger/record_notes.h"
 #include "gui/scene/debugger/revision_marks.h"
 #include "gui/scene/debugger/revision_window.h"
 #include "gui/scene/queries/entry_message_lookup.h"
@@ -32,7 +33,7 @@ constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
 constexpr std::size_t kListedGenerations = 3;
 
 constexpr int kShortHistory = 24;  // revisions
-constexpr double kRoomyRevisionRow = 42;
+constexpr double kRoomyRevisionRow = 52;
 
 constexpr const char* kGoneExplanation = "; gone: the compaction deleted it";
 
@@ -67,15 +68,15 @@ RecordLook look_of(const KeyRecord& record, bool is_new) {
 }
 
 // "{2, 5, 7t} {9}", with the tombstones marked as in etcd's bucket.
-std::string generations_text(const mvcc::KeyIndex& index) {
+std::string generations_text(const mvcc::KeyIndex& index, std::size_t listed) {
   const Sequence<mvcc::Generation>& all = index.generations();
   std::vector<std::string> out;
   if (all.size() > kListedGenerations) out.emplace_back("\u2026");
   for (std::size_t g = all.size() - std::min(all.size(), kListedGenerations); g < all.size(); ++g) {
     const Sequence<mvcc::Revision>& revisions = all[g].revisions;
     std::vector<std::string> numbers;
-    if (revisions.size() > kListedRevisions) numbers.emplace_back("\u2026");
-    for (std::size_t i = revisions.size() - std::min(revisions.size(), kListedRevisions);
+    if (revisions.size() > listed) numbers.emplace_back("\u2026");
+    for (std::size_t i = revisions.size() - std::min(revisions.size(), listed);
          i < revisions.size(); ++i) {
       numbers.push_back(std::to_string(revisions[i].main));
     }
@@ -162,7 +163,7 @@ class RevisionPainter {
         px(std::clamp(kRevisionRow * scene_.view.zoom_factor(), 18.0, kRoomyRevisionRow));
     const double free = bottom_ - top_ - px(2) - bar_height();
     // The rows move closer together to make room for the tag of a change.
-    const double for_rows = free - px(window_.change() != nullptr ? kRevisionTagLine : 0);
+    const double for_rows = free - px(window_.has_mark() ? kRevisionTagLine : 0);
     const double rows =
         std::max(1.0, std::floor(std::min(free / std::min(preferred_pitch, high / 7 + px(4)),
                                           for_rows / px(18))));
@@ -282,7 +283,11 @@ class RevisionPainter {
     draw_header();
     for (std::size_t i = 0; i < labels.size(); ++i) draw_row(window_.rows()[i], labels[i], y_of(i));
     const RevisionGrid grid{left_, x_of(window_.first()), step_, top_, pitch_, rows_bottom()};
-    if (window_.change() != nullptr) draw_revision_change(canvas_, window_, grid);
+    if (window_.has_mark()) {
+      draw_revision_change(canvas_, window_, grid);
+    } else if (window_.compaction()) {
+      draw_compaction_notes(canvas_, window_, grid);
+    }
     if (has_bar())
       draw_compaction_bar(canvas_, window_, grid, canvas_.line_at(rows_bottom(), bar_height()));
   }
@@ -290,7 +295,7 @@ class RevisionPainter {
   // A compaction's bar follows the last row, so that it stays close to the records that it deletes.
   double rows_bottom() const {
     if (!has_bar()) return bottom_;
-    const double tag = window_.change() != nullptr ? px(kRevisionTagLine) : 0;
+    const double tag = window_.has_mark() ? px(kRevisionTagLine) : 0;
     return std::min(y_of(window_.rows().size()) + tag + px(4), bottom_ - bar_height());
   }
 
@@ -413,7 +418,7 @@ class RevisionPainter {
       modified = latest->revision;
     }
     canvas_.picture().item(
-        {.area = name,
+        {.area = name.adjusted(-px(4), 0, 0, 0),
          .name = text("Key {}{}{}", key_text(row.key),
                       is_unindexed(row) ? "; not in the key index" : "", highlight.suffix()),
          .ref = revision_ref(scene_.member, modified, std::string(row.key.view()))});
@@ -473,7 +478,7 @@ class RevisionPainter {
         .related = record.revision == links_.revision && links_.has_key(row.key)};
     const RecordLook look = look_of(record, record.revision == subject_revision());
     const double inset = step_ < px(kColumnWithValue) ? px(1.5) : px(6);
-    const double high = std::clamp(pitch_ * 0.72, std::min(px(17), pitch_ - px(2)), px(30));
+    const double high = std::clamp(pitch_ * 0.72, std::min(px(17), pitch_ - px(2)), px(kRecordBox));
     const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2, step_ - 2 * inset, high);
     begin(text("record {} at {}", key_text(row.key), record.revision));
     canvas_.outline(at, look.fill, highlight.related ? Color::Accent : look.pen,
@@ -486,10 +491,12 @@ class RevisionPainter {
     const std::string what =
         record.tombstone ? "deleted" : text("put {}", value_label(record.value));
     const std::string version = record.version > 0 ? text("; version {}", record.version) : "";
+    const std::vector<std::string> note = compaction_note(window_, row, record);
     canvas_.picture().item(
         {.area = at,
-         .name = text("{} at revision {}, {}{}{}{}", key_text(row.key), record.revision, what,
-                      look.explanation, version, highlight.suffix()),
+         .name = text("{} at revision {}, {}{}{}{}{}", key_text(row.key), record.revision, what,
+                      look.explanation, version, note.size() > 1 ? text("; {}", note.front()) : "",
+                      highlight.suffix()),
          .ref = revision_ref(scene_.member, record.revision, std::string(row.key.view()))});
   }
 
@@ -595,10 +602,6 @@ class RevisionPainter {
              text("mod {}", kv.mod_revision)}};
   }
 
-  bool shows_details() const {
-    return !canvas_.is_at_rest() || !links_.keys.empty() || window_.is_filtered();
-  }
-
   // Empty if all keys are shown.
   std::string key_count() const {
     if (window_.rows().size() >= window_.row_total()) return {};
@@ -608,10 +611,6 @@ class RevisionPainter {
   void draw_key_details(const Rect& line) {
     const auto [title, alternatives] = describe(described_row());
     canvas_.picture().item({.area = line, .name = title + ": " + alternatives.front()});
-    if (!shows_details()) {
-      canvas_.write(line, key_count(), Color::Muted, Face::Small);
-      return;
-    }
     const double spare = std::max(
         line.width() * 0.55, line.width() - canvas_.text_width(title, Face::LabelStrong) - px(14));
     // With one line, the keyIndex follows the record's fields if it fits.
@@ -629,8 +628,8 @@ class RevisionPainter {
     canvas_.write(from_x(line, end + px(10)), facts);
   }
 
-  std::string key_index_text(const KeyLine& row) const {
-    if (row.index != nullptr) return "keyIndex: " + generations_text(*row.index);
+  std::string key_index_text(const KeyLine& row, std::size_t listed = kListedRevisions) const {
+    if (row.index != nullptr) return "keyIndex: " + generations_text(*row.index, listed);
     if (window_.running() != nullptr)
       return "keyIndex: none, so a compaction keeps no record of this key";
     return "keyIndex: rebuilt from the records at restart";
@@ -640,8 +639,10 @@ class RevisionPainter {
     const KeyLine& row = described_row();
     const std::string index = key_index_text(row);
     canvas_.picture().item({.area = line, .name = index});
-    if (!shows_details()) return;
-    const double end = canvas_.write(line, index, is_unindexed(row) ? Color::Bad : Color::Muted);
+    const double end = canvas_.write(
+        line,
+        canvas_.fitting({index, key_index_text(row, 4), key_index_text(row, 2)}, line.width()),
+        is_unindexed(row) ? Color::Bad : Color::Muted);
     const std::string count =
         text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key"));
     const std::string under = prefix_.empty() || scene_.view.filter.empty()
@@ -653,10 +654,6 @@ class RevisionPainter {
   }
 
   void draw_legend(Rect line) {
-    const auto add_box = [&](const char* label, Color fill, Color pen) {
-      canvas_.legend_item(line, label,
-                          [&](const Rect& at) { canvas_.outline(at, fill, pen, 1, false); });
-    };
     if (window_.job() != nullptr) {
       for (const auto state : {KeyRecord::State::Kept, KeyRecord::State::Pending}) {
         const RecordLook look = look_of({.state = state}, false);
@@ -665,10 +662,13 @@ class RevisionPainter {
         });
       }
     }
-    add_box("put, with its value", Color::Card, Color::Wire);
-    add_box("tombstone", Color::Faint, Color::Wire);
-    add_box("just written", kTouchedTint, Color::Accent);
-    canvas_.legend_item(line, "key exists", [&](const Rect& at) {
+    canvas_.legend_item(line, "tombstone", [&](const Rect& at) {
+      canvas_.outline(at, Color::Faint, Color::Wire, 1, false);
+    });
+    const std::string generation =
+        canvas_.fitting({"a generation: a key's life, from a put to its tombstone", "a generation"},
+                        line.width() - px(120), Face::Small);
+    canvas_.legend_item(line, generation, [&](const Rect& at) {
       const double y = at.centre().y();
       canvas_.picture().line({at.left(), y}, {at.right(), y}, Color::Line, px(3));
     });
@@ -678,7 +678,6 @@ class RevisionPainter {
         canvas_.picture().line(at.top_right(), at.bottom_right(), Color::Muted, 1.6);
       });
     }
-    add_box("selected", kRelatedTint, Color::None);
   }
 
   void draw_footer() {
@@ -703,10 +702,10 @@ class RevisionPainter {
     if (has_legend()) draw_legend(canvas_.line_at(line.bottom(), line.height()));
   }
 
-  // A notice may have the only line of the footer, and a compaction's counts include the keys that are not shown.
+  // Only a footer with a line for the keyIndex has room to count the keys.
   std::string subtitle() const {
     const std::string state = store_state();
-    const std::string count = notice_.empty() || footer_lines_ > 1 ? "" : key_count();
+    const std::string count = base_line_count(canvas_.height()) == 2 ? "" : key_count();
     return count.empty() || state.empty() ? count + state : count + "; " + state;
   }
 
@@ -714,9 +713,7 @@ class RevisionPainter {
     // The footer describes a compaction that is not finished.
     const bool is_compacted =
         window_.compacted() != 0 && window_.job() == nullptr && !is_compaction_interrupted();
-    if (canvas_.is_at_rest() && window_.running() != nullptr)
-      return is_compacted ? text("compacted at {}", window_.compacted()) : "";
-    return text("{}: revision {}{}", window_.running() == nullptr ? "on disk" : "MVCC store",
+    return text("{}revision {}{}", window_.running() == nullptr ? "on disk: " : "",
                 window_.running() == nullptr ? window_.newest()
                                              : window_.running()->store.current_revision(),
                 is_compacted ? text(", compacted at {}", window_.compacted()) : "");

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "gui/scene/actions/client_connections.h"
+#include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 
@@ -89,6 +90,7 @@ SelectionLinks link_selection(const Scene& scene) {
 }
 
 std::optional<watch::WatcherKey> watcher_of_sentence(const Scene& scene) {
+  if (scene.comparison != nullptr && scene.comparison->watcher) return scene.comparison->watcher;
   const narration::NamedItem* named = scene.evidence.find(narration::NamedItem::Kind::Watcher);
   const server::VolatileState* shown = scene.running(scene.member);
   if (named == nullptr || named->member != scene.member || shown == nullptr) return std::nullopt;

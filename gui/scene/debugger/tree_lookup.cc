@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "gui/scene/actions/client_connections.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/base/utf8_text.h"
 #include "gui/scene/debugger/watcher_list.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "sim/student_function.h"
@@ -94,6 +96,33 @@ void find_latest_write(const Scene& scene, TreeLookup& out) {
   if (is_notifying || !has_gained_watcher(scene, out)) out.source = TreeLookup::Source::Write;
 }
 
+std::string compare_node_with_key(const TreeNode& node, const Blob& key) {
+  constexpr std::size_t kCharacters = 48;
+  const Interval& range = node.entry->range;
+  const std::string name = truncate_text(range_label(range), kCharacters);
+  const std::string max = truncate_text(range_end_label(node.place.largest_end, {}), kCharacters);
+  const std::string sought = truncate_text(key_text(key), kCharacters);
+  if (range.holds(key)) return text("{} contains {}.", name, sought);
+  if (key < range.begin)
+    return text("{} begins after {}, and so does every range to its right.", name, sought);
+  if (!before_end(key, node.place.largest_end))
+    return text("The max of {} is {}, so every range in its subtree ends before {}.", name, max,
+                sought);
+  return text("{} ends before {}, but its max is {}, so a range below it may not.", name, sought,
+              max);
+}
+
+std::string way_on(const TreeNode& node, const TreeLookup& lookup) {
+  const auto enters = [&](std::size_t side) {
+    return node.children.at(side) && lookup.looks.contains(*node.children.at(side));
+  };
+  if (enters(0) && enters(1)) return "The lookup goes on at both of its children.";
+  if (enters(0) || enters(1))
+    return text("The lookup goes on only at its {} child.", enters(0) ? "left" : "right");
+  return node.end - node.first > 1 ? "The lookup skips the ranges below it."
+                                   : "It has no children.";
+}
+
 }  // namespace
 
 TreeLookup find_lookup(const Scene& scene, const SelectionLinks& links) {
@@ -110,7 +139,21 @@ TreeLookup find_lookup(const Scene& scene, const SelectionLinks& links) {
   }
   if (out.source == TreeLookup::Source::None) return out;
   const sim::FunctionScope with_student_function(scene.now);
-  for (const RangeTree::Look& look : out.tree->looks_of_stab(out.key)) out.looks[look.order] = look;
+  for (const RangeTree::Look& look : out.tree->looks_of_stab(out.key)) {
+    out.looks[look.order] = look;
+    out.path.push_back(look.order);
+  }
+  return out;
+}
+
+std::vector<std::string> describe_visits(const TreeLookup& lookup,
+                                         const std::vector<TreeNode>& nodes) {
+  std::vector<std::string> out;
+  out.reserve(lookup.path.size());
+  for (const std::size_t node : lookup.path) {
+    out.push_back(
+        text("{} {}", compare_node_with_key(nodes[node], lookup.key), way_on(nodes[node], lookup)));
+  }
   return out;
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "gui/scene/base/scene.h"
@@ -33,9 +34,14 @@ struct TreeLookup {
   std::int64_t revision = 0;
   bool is_of_last_step = false;
   std::map<std::size_t, RangeTree::Look> looks = {};  // by node
+  std::vector<std::size_t> path = {};                 // those nodes, in the order of their visits
 };
 
 // requires: the shown member is running
 TreeLookup find_lookup(const Scene& scene, const SelectionLinks& links);
+
+// One sentence for each node on the path: how it compares with the key, and where the lookup went from there.
+std::vector<std::string> describe_visits(const TreeLookup& lookup,
+                                         const std::vector<TreeNode>& nodes);
 
 }  // namespace orrery::scene

@@ -241,7 +241,13 @@ SendQueueFill send_queue_of(const server::VolatileState& memory, watch::StreamId
   const server::OutStream* out =
       connection == nullptr ? nullptr : connection->streams().find(lane->client_stream);
   if (out == nullptr) return {};
-  return {out->queue.size(), out->queued, connection->write_quota(*out)};
+  const std::int64_t window = connection->initial_window(*out);
+  return {.responses = out->queue.size(),
+          .bytes = out->queued,
+          .quota = connection->write_quota(*out),
+          .window = static_cast<std::uint64_t>(window),
+          .unacknowledged =
+              static_cast<std::uint64_t>(std::max<std::int64_t>(0, window - out->window))};
 }
 
 }  // namespace orrery::scene

@@ -66,6 +66,9 @@ struct SendQueueFill {
   std::uint64_t responses = 0;
   std::uint64_t bytes = 0;
   std::uint64_t quota = 0;  // the queue takes responses until it has at least this many bytes
+  // The stream's flow-control window, and how much of it the client has not returned.
+  std::uint64_t window = 0;
+  std::uint64_t unacknowledged = 0;
 };
 SendQueueFill send_queue_of(const server::VolatileState& memory, watch::StreamId stream);
 

@@ -10,6 +10,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_lookup.h"
+#include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/program/program_workspace.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/source/code_view.h"
@@ -87,6 +88,16 @@ SourceLink link_to_trace(const script::Interpreter& run, const debugger::StepTra
   out.text =
       text("breakpoint: {}{}", out.text, line->outcome ? text(" is {}", *line->outcome) : "");
   return out;
+}
+
+// The line of the comparison that the headline states, unless a breakpoint or a student's code is the bigger news.
+debugger::SourcePlace compared_line(const script::Interpreter& run) {
+  if (script::stopping_line(run) != nullptr || run.lines().has_stepped() ||
+      run.world().config().function != nullptr)
+    return {};
+  const auto comparison = last_comparison(run.timeline());
+  if (!comparison || comparison->file.empty()) return {};
+  return place_of_line(run, comparison->file, comparison->line);
 }
 
 bool continues_run(const sim::Timeline& timeline, const sim::Timeline& recorded) {
@@ -196,6 +207,9 @@ void SourceWorkspace::State::follow_step(const script::Interpreter& run, std::ui
   follow_switches(run);
   link_.reset();
   lines_.open_step(run, step);
+  if (const debugger::SourcePlace place = compared_line(run);
+      step == position && place.file != nullptr)
+    lines_.show(place);
   show_fixed_line(run, step);
   const std::vector<sim::FunctionCall>& calls = lines_.debugger().trace().step().calls;
   const auto wrong = std::ranges::find_if(calls, &sim::FunctionCall::is_wrong);
@@ -492,6 +506,8 @@ bool SourceWorkspace::is_counting() const {
 
 SourceLink source_link(const script::Interpreter& run) {
   if (runs_program(run)) return program_link(run);
+  if (const debugger::SourcePlace place = compared_line(run); place.file != nullptr)
+    return link_to(place);
   const debugger::StepTrace trace =
       script::as_shown(run, debugger::trace_last_step(run.timeline()));
   return link_to_trace(run, trace, script::stopping_line(run));

@@ -43,14 +43,8 @@ void draw_scaled(Picture& out, const Picture& picture, const Rect& area,
   }
 }
 
-bool has_touched_item(const Picture& picture) {
-  return std::ranges::any_of(picture.items,
-                             [](const Item& one) { return one.name.contains(kTouchedSuffix); });
-}
-
 std::string preview_name(const ViewPreview& preview) {
-  const char* const changed = has_touched_item(*preview.picture) ? ", which has changed" : "";
-  return text("Preview of {}{}. {}", preview.title, changed,
+  return text("Preview of {}. {}", preview.title,
               preview.is_chosen ? "Click to let your commands choose the large view again."
                                 : "Click to keep it large.");
 }
@@ -65,8 +59,7 @@ void draw_preview(Canvas& canvas, const ViewPreview& preview, const Rect& at,
       canvas.write(title, canvas.fitting({preview.title, ""}, title.width(), Face::SmallStrong),
                    Color::Text, Face::SmallStrong);
   title = from_x(title, end + canvas.px(4));
-  const char* note = has_touched_item(*preview.picture) ? "changed" : "";
-  if (preview.is_chosen) note = "pinned";
+  const char* const note = preview.is_chosen ? "pinned" : "";
   canvas.write(title, canvas.fitting({note, ""}, title.width(), Face::Small), Color::Accent,
                Face::Small, Align::Right);
   draw_scaled(canvas.picture(), *preview.picture,

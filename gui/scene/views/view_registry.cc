@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/changes/change_marks.h"
+#include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/program/program_views.h"
 #include "gui/scene/requests/request_views.h"
 #include "gui/scene/source/goroutine_views.h"
@@ -35,10 +36,22 @@ Picture of_changes(const RunFacts& run, const Scene& scene) {
   return of_scene<kDraw>(run, with_changes(run, scene));
 }
 
-// A view that also describes them in its text form.
+// Null if the last step compared nothing for this view and member.
+std::shared_ptr<const Comparison> comparison_for(const RunFacts& run, const Scene& scene,
+                                                 ChangeView view) {
+  if (scene.hides_commit || run.timeline().position() != scene.now.steps()) return nullptr;
+  auto found = last_comparison(run.timeline());
+  const bool is_shown =
+      found && found->view == view && (view == ChangeView::Logs || found->member == scene.member);
+  return is_shown ? found : nullptr;
+}
+
+// A view that also describes them in its text form, and draws the last comparison.
 template <Picture (*kDraw)(const Scene&), ChangeView kView>
 Picture of_named_changes(const RunFacts& run, const Scene& scene) {
-  const Scene changed = with_changes(run, scene);
+  const std::shared_ptr<const Comparison> comparison = comparison_for(run, scene, kView);
+  Scene changed = with_changes(run, scene);
+  changed.comparison = comparison.get();
   Picture picture = kDraw(changed);
   add_change_description(picture, changed, kView);
   return with_marks(std::move(picture), scene);
@@ -108,13 +121,13 @@ constexpr std::array kPictureRows{
               "One member's MVCC history, with a row per key and a column per revision.",
               of_etcd<of_named_changes<draw_revisions, ChangeView::Revisions>>),
     of_member("watchers", "Watcher groups",
-              "One member's watchers in their three groups: synced, unsynced and victims.",
+              "One member's synced, unsynced and victim watchers, with what each is still owed.",
               of_etcd<of_named_changes<draw_watchers, ChangeView::Watchers>>,
               MemberTopic::Watchers),
     of_member(
         "interval-tree", "Interval tree",
-        "The interval tree that finds the range watchers for a key. After a range joins or leaves, "
-        "its footer steps through the moves.",
+        "The interval tree that finds the range watchers for a key. Its footer steps through a "
+        "lookup, or through the moves after a range joins or leaves.",
         of_etcd<of_named_changes<draw_interval_tree, ChangeView::Tree>>, MemberTopic::Watchers),
     of_member("storage", "Storage",
               "One member's write path: requests, log and store, in memory and on disk.",

@@ -179,7 +179,7 @@ TEST_F(LargeViewJourney, StepGoesThroughATreesMovesInBothLayouts) {
   press_in("interval-tree", "Step through");
   for (int i = 0; i < 3; ++i) press("Step");
   EXPECT_THAT(view(u"interval-tree"_s).picture().subtitle, HasSubstr("move 3 of"));
-  press("Show all four");
+  press("Show all");
   press("Step");
   press("Back");
   EXPECT_THAT(view(u"interval-tree"_s).picture().subtitle, HasSubstr("move 3 of"));
@@ -199,7 +199,7 @@ TEST_F(LargeViewJourney, AChosenViewStaysUntilItIsClickedAgain) {
 }
 
 TEST_F(LargeViewJourney, AllFourViewsAreOneClickAwayAndALabKeepsThem) {
-  press("Show all four");
+  press("Show all");
   EXPECT_EQ(views(), "cluster raft-logs revisions watchers interval-tree");
   choose(u"View"_s, u"One large view"_s);
   EXPECT_TRUE(testing::is_in_sight(*view(q(kPreviewsPanel)).viewport()));
@@ -210,28 +210,22 @@ TEST_F(LargeViewJourney, AllFourViewsAreOneClickAwayAndALabKeepsThem) {
   EXPECT_TRUE(view(u"raft-logs"_s).isVisible() && view(u"revisions"_s).isVisible());
 }
 
-TEST_F(LargeViewJourney, WhyTakesThePlaceOfTheLargeViewAndScenarioStays) {
-  type("partition n3");
-  type("put a 1 --via n3");
+TEST_F(LargeViewJourney, WhyOpensBesideThePictureThatItTalksAboutAndScenarioStays) {
+  type("stall w1");
   const auto place = [&](const QString& name) { return card(name).geometry(); };
-  const std::string before = views();
-  const QRect large = place(q(before));
   const QRect lines = place(u"scenario"_s);
   press("Why?");
-  EXPECT_EQ(place(u"why"_s), large);
-  press_in("why", " s: ");
-  EXPECT_EQ(place(u"why"_s), large) << "a row of the story stays under the pointer";
-  EXPECT_EQ(place(u"scenario"_s), lines);
-  EXPECT_EQ(views(), "");
-
-  press_in("previews", "Watcher groups");
   EXPECT_EQ(views(), "watchers");
-  press("Why?", &card(u"why"_s));
-  EXPECT_THAT(words("why"), HasSubstr("partition"));
+  const QRect answer = place(u"why"_s);
+  EXPECT_LT(answer.right(), place(u"watchers"_s).left());
+  EXPECT_GT(place(u"watchers"_s).width(), 480);
+  press_in("why", " s: ");
+  EXPECT_EQ(place(u"why"_s), answer) << "a row of the story stays under the pointer";
+  EXPECT_EQ(place(u"scenario"_s), lines);
   user_.press(Qt::Key_Escape);
   wait();
   EXPECT_FALSE(session().explainer().is_open());
-  EXPECT_EQ(views(), "watchers");
+  EXPECT_TRUE(view(q(kPreviewsPanel)).isVisible());
 }
 
 TEST_F(LargeViewJourney, ALinkOfWhyShowsItsViewBesideTheAnswerAndScenario) {
@@ -258,7 +252,7 @@ TEST_F(LargeViewJourney, TheMapShowsItsRowsEvenAboveAnOpenConsole) {
   EXPECT_EQ(views(), "raft-logs");
   press("What could go wrong?", shell().headline());
   EXPECT_TRUE(view(u"outcomes"_s).isVisible());
-  press("Show all four");
+  press("Show all");
   EXPECT_FALSE(session().scenario_panels().shows_map());
 }
 

@@ -3,7 +3,7 @@ orrery_test(scene
   SOURCES choices_test.cc drawing_test.cc forms_test.cc glance_clients.cc glance_members.cc
     glance_menus.cc glance_story.cc
     invariant_status_test.cc
-    changes_test.cc motion_test.cc one_truth_test.cc divergence_test.cc extending_test.cc two_truths_test.cc words_test.cc
+    changes_test.cc comparisons_test.cc motion_test.cc one_truth_test.cc divergence_test.cc extending_test.cc two_truths_test.cc words_test.cc
     program_views_test.cc source_commands_test.cc source_focus_test.cc source_views_test.cc
     debugger_controls_test.cc debugger_history_test.cc debugger_views_test.cc request_views_test.cc
     cluster_view_test.cc console_agreement_test.cc disk_views_test.cc panel_views_test.cc storage_view_test.cc

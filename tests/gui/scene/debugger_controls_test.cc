@@ -173,6 +173,16 @@ TEST(KeyLabels, ALongKeyIsElidedInItsDirectoriesAndKeepsItsLastSegment) {
                   .ends_with("/web-17"));
 }
 
+TEST(KeyLabels, APathLosesWholeSegmentsAndKeepsTheOneThatTellsItApart) {
+  const LabelSpace space{rough_measurer(), Face::MonoDense,
+                         rough_measurer().width("0123456789abcdef", Face::MonoDense)};
+  EXPECT_EQ(elide_middle("/registry/pods/default/web", space), "\u2026/default/web");
+  EXPECT_EQ(elide_middle("/registry/pods/kube-system-of-mine/web", space), "\u2026/web");
+  EXPECT_EQ(elide_middle("/registry/services/default/*", space), "\u2026/default/*");
+  EXPECT_EQ(distinct_labels({"pods/the-default/web", "services/the-default/web"}, space),
+            (std::vector<std::string>{"pods/\u2026/web", "services/\u2026/web"}));
+}
+
 TEST(KeyLabels, ARangeNamesItsDirectoryOnceAndKeepsBothBounds) {
   EXPECT_EQ(range_label({Blob("pods/db-6"), Blob("pods/db-9")}), "pods/[db-6, db-9)");
   EXPECT_NE(range_label(Interval::of_key(Blob("pods/[db-6, db-9)"))), "pods/[db-6, db-9)");

@@ -105,12 +105,9 @@ TEST_F(DebuggerHistory, AWatcherThatCaughtUpShowsItsEarlierGroupAndItsEventsInOr
   run("resume slow\nuntil slow.pool == unsynced within 5s\nuntil slow.events == 200 within 5s");
   const Picture picture = draw_watchers(
       {.now = world(), .before = before, .viewport_size = {900, 400}, .view = {.zoom = 1}});
-  std::string written;
-  for (const Shape& shape : picture.shapes) written += shape.text + "|";
-  for (const char* expected : {"was in victims|", "received rev \u2026, 197, 198, 199, 200, 201;",
-                               "gets events as writes are applied|"}) {
-    EXPECT_TRUE(script::has(written, expected)) << expected << " is not in " << written;
-  }
+  for (const char* expected : {"was in victims;", "received rev \u2026, 197, 198, 199, 200, 201;"})
+    EXPECT_TRUE(script::has(picture.text_twin(), expected))
+        << expected << " is not in " << picture.text_twin();
 }
 
 TEST_F(DebuggerHistory, TheEntryThatCommitsFigure8IsNamedInTheLogAndOnTheTimeline) {

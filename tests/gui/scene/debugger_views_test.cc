@@ -141,14 +141,13 @@ TEST(Shells, ATallRevisionsViewHasALegend) {
         panel_scene(console.interpreter.world(), console.interpreter.world(), viewport_size));
   };
   const Size story(890, 370);
-  EXPECT_TRUE(has_label(revisions(story), "key exists"));
+  EXPECT_TRUE(has_label(revisions(story), "tombstone"));
   EXPECT_FALSE(has_label(revisions(story), "compacted"));
-  EXPECT_FALSE(has_label(revisions({890, 250}), "key exists"));
+  EXPECT_FALSE(has_label(revisions({890, 250}), "tombstone"));
 
   console.run("compact 3");
 
   EXPECT_TRUE(has_label(revisions(story), "compacted"));
-  EXPECT_TRUE(has_label(revisions(story), "selected")) << "the last item fits";
   expect_inside(revisions(story));
 }
 

@@ -241,7 +241,7 @@ TEST(Motion, AWatcherThatCatchesUpMovesFromTheUnsyncedGroupToTheSyncedOne) {
   const Shape* was = shape_of(from, card->name);
   const Shape* is = shape_of(to, card->name);
   ASSERT_TRUE(was != nullptr && is != nullptr);
-  EXPECT_GT(was->at.left(), is->at.left()) << "from the second group to the first";
+  EXPECT_GT(was->at.top(), is->at.top()) << "from the second group to the first";
   EXPECT_NE(to.text_twin().find("was in unsynced"), std::string::npos);
 }
 

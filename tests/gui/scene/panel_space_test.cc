@@ -30,7 +30,8 @@ TEST(PanelSpace, ThreeShortLogsFillATallPanel) {
   for (const Size size : {Size(600, 620), Size(570, 290), Size(1400, 700)}) {
     double bottom = 0;
     for (const Item& item : run.draw("raft-logs", size).items) {
-      if (item.ref.kind == Ref::Kind::Entry) bottom = std::max(bottom, item.area.bottom());
+      if (item.ref.kind == Ref::Kind::Entry || script::has(item.name, " copies at index "))
+        bottom = std::max(bottom, item.area.bottom());
     }
     EXPECT_GT(bottom, size.height() * 0.72) << size.height();
   }
@@ -94,7 +95,7 @@ TEST(PanelSpace, AFigureOnAPhoneKeepsItsColumnsAndValues) {
   const Size phone(350, 320);
   for (const char* label : {"|2|3|4|5|6|", "red|", "green|", "blue|", "gray|"})
     EXPECT_TRUE(shows(run.draw("revisions", phone), label));
-  for (const char* label : {"minRev", "channel", "send queue", "client buffer"})
+  for (const char* label : {"|synced 1|", "|hello|", "|3|4|5|6|", "|received|"})
     EXPECT_TRUE(shows(run.draw("watchers", phone), label));
   for (const char* label : {"|applied|", "|auth rev|", "|consistent index|"})
     EXPECT_TRUE(shows(run.draw("metrics", phone), label));

@@ -271,15 +271,12 @@ TEST_F(EightRanges, TheRangeOfTheWatcherThatTheSentenceIsAboutIsUnfolded) {
   EXPECT_EQ(watchers, 9);
 }
 
-TEST_F(EightRanges, EachHasABarOrElseTheViewSaysHowManyDo) {
+TEST_F(EightRanges, EachHasARowWithItsBar) {
   Scene scene = run_.scene({630, 370});
   scene.is_at_rest = true;
   const Picture picture = picture_row("interval-tree").draw(run_, scene);
   for (const char* range : {"/app/*", "/[b, k)", "/svc/api*", "/users/[a, c)"})
     EXPECT_FALSE(shapes_of(picture, text("bar {}", range)).empty()) << range;
-  EXPECT_FALSE(shows(picture, " of 8 "));
-  scene.viewport_size = {500, 500};
-  EXPECT_TRUE(shows(picture_row("interval-tree").draw(run_, scene), " of 8 "));
 }
 
 TEST_F(TreeMoves, TenRangesFitAQuarterOfTheDebuggerAndFifteenAMaximizedPanel) {

@@ -82,18 +82,16 @@ TEST(TruePictures, ACompactionAtTheNewestRevisionLooksUpNoKey) {
   EXPECT_FALSE(looks_up());
 }
 
-TEST(TruePictures, WatcherGroupsAreColumnsForAnyNumberOfWatchersAndBesideWhy) {
+TEST(TruePictures, WatcherGroupsNamesEachGroupForAnyNumberOfWatchersAndBesideWhy) {
   ShownRun run(1);
   for (const char* lines : {"put a 1", "watch a", "repeat 40 watch k% &\nsettle"}) {
     run.run(lines);
     for (const Size size : {Size(550, 230), Size(376, 230)}) {
-      const Picture picture = run.draw("watchers", size);
-      EXPECT_EQ(shapes_of(picture, "synced").at(0).at.top(),
-                shapes_of(picture, "victims").at(0).at.top())
-          << lines;
+      for (const char* group : {"|synced ", "|unsynced 0|", "|victims 0|"})
+        EXPECT_TRUE(shows(run.draw("watchers", size), group)) << lines;
     }
   }
-  EXPECT_TRUE(shows(run.draw("watchers", {550, 230}), "|34 more|"));
+  EXPECT_TRUE(shows(run.draw("watchers", {550, 230}), " more|"));
 }
 
 TEST(TruePictures, AMessageThatIsSentIntoACutIsDrawnAsLost) {

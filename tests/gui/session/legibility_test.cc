@@ -82,6 +82,14 @@ class LegibleScreens : public ::testing::Test {
       check("why", {kLaptop.width() - dock.width() - 26, dock.height() - 32});
   }
 
+  // On a laptop, and on a phone.
+  void look_at_each_large_view() {
+    for (const char* view : {"raft-logs", "revisions", "watchers", "interval-tree"}) {
+      for (const scene::Size size : {scene::Size(830, 480), scene::Size(350, 420)})
+        check(view, size);
+    }
+  }
+
   void look_at_each_layout() {
     for (const char* layout : {"overview", "debugger", "requests", "storage"}) look(layout);
   }
@@ -233,6 +241,24 @@ TEST_F(LegibleScreens, WithManyKeysAndAWatcherThatBecomesAVictimAndCatchesUp) {
     look("debugger");
     look("debugger", {.has_guide = true});
   }
+}
+
+TEST_F(LegibleScreens, WithFiveMembersTwoHundredKeysAndFiftyWatchersInBothArrangements) {
+  on_.type("cluster 5|until leader != none|workload --keys 200 --watchers 50 --via n1|settle");
+  const auto step_through = [&](const char* lines, scene::StepGranularity size) {
+    on_.type(lines);
+    on_.narrator().set_detail(size);
+    for (int i = 0; i < 10 && on_.stepper().step(); ++i) {
+      look("debugger");
+      look_at_each_large_view();
+    }
+  };
+  using enum scene::StepGranularity;
+  step_through("partition n4|put /registry/pods/web-3 x --via n1 &", InLogs);
+  step_through("put /registry/pods/web-4 y --via n1 &", InTree);
+  step_through("get /registry/pods/ --prefix --rev=120 --via n1 &", InRevisions);
+  step_through("stall w1|compact 330 --batch-limit 100 --via n1 &", InRevisions);
+  step_through("repeat 3 put /registry/pods/filler %|compact 380|resume w1", InWatchers);
 }
 
 TEST_P(LegibleShare, OfTheLabsAtEveryPassage) {

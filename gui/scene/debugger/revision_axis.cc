@@ -1,0 +1,124 @@
+#include "gui/scene/debugger/revision_axis.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+
+namespace orrery::scene {
+namespace {
+
+// Lengths are in pixels at a text size of 100 %.
+constexpr double kAxisFold = 16;
+constexpr double kNarrowAxisColumn = 24;
+constexpr double kWideAxisColumn = 44;
+constexpr double kColumnsOfAWideAxis = 12;
+constexpr std::int64_t kFirstWrite = 2;  // revision 1 is the empty store
+
+}  // namespace
+
+RevisionAxis::RevisionAxis(Canvas& canvas, const Rect& area, std::int64_t newest,
+                           std::int64_t compacted, const std::vector<std::int64_t>& wanted)
+    : canvas_(canvas),
+      area_(area),
+      newest_(newest),
+      compacted_(compacted),
+      gap_(canvas.px(kAxisFold)) {
+  // The width must not depend on the number of revisions, or each write would move them all.
+  step_ = std::max(canvas.text_width(std::to_string(newest), Face::DenseStrong) + canvas.px(8),
+                   std::clamp(area.width() / kColumnsOfAWideAxis, canvas.px(kNarrowAxisColumn),
+                              canvas.px(kWideAxisColumn)));
+  choose(wanted);
+  now_ = area.left();
+  std::int64_t next = kFirstWrite;
+  for (auto& [revision, x] : columns_) {
+    x = now_ + (revision > next ? gap_ : 0);
+    now_ = x + step_;
+    next = revision + 1;
+  }
+}
+
+double RevisionAxis::width_of_columns() const {
+  double out = 0;
+  std::int64_t next = kFirstWrite;
+  for (const auto& [revision, x] : columns_) {
+    out += step_ + (revision > next ? gap_ : 0);
+    next = revision + 1;
+  }
+  return out;
+}
+
+void RevisionAxis::choose(const std::vector<std::int64_t>& wanted) {
+  const auto offer = [&](std::int64_t revision) {
+    if (revision < 1 || revision > newest_ || !columns_.try_emplace(revision).second) return true;
+    const bool fits = width_of_columns() <= area_.width();
+    if (!fits) columns_.erase(revision);
+    return fits;
+  };
+  if (newest_ >= kFirstWrite && !offer(newest_)) return;
+  for (const std::int64_t revision : wanted) offer(revision);
+  for (std::int64_t revision = newest_; revision >= kFirstWrite && offer(revision);) --revision;
+}
+
+double RevisionAxis::x_of(std::int64_t revision) const {
+  const auto next = columns_.lower_bound(revision);
+  if (next == columns_.end()) return now_;
+  return std::max(area_.left(), next->second - (next->first == revision ? 0 : gap_ / 2));
+}
+
+void RevisionAxis::draw_ground() const {
+  Picture& picture = canvas_.picture();
+  picture.begin({.name = "history", .quiet = true});
+  if (has_line()) {
+    // A watch may start at the compaction's revision, so the line runs to the left of its column.
+    const double x = x_of(compacted_);
+    picture.box(Rect(area_.top_left(), Point(x, area_.bottom())), Color::Faint);
+    picture.line({x, area_.top()}, {x, area_.bottom()}, Color::Muted, 1.6);
+    picture.item({.area = Rect(x - canvas_.px(2), area_.top(), canvas_.px(4), area_.height()),
+                  .name = text("Compaction line: the history begins at revision {}", compacted_)});
+  }
+  picture.begin({.name = "now", .quiet = true});
+  picture.line({now_, area_.top()}, {now_, area_.bottom()}, Color::Wire, 1);
+}
+
+void RevisionAxis::draw_parts(const Rect& line) const {
+  const double pad = canvas_.px(5);
+  const auto write = [&](double from, double to, const std::vector<std::string>& labels,
+                         Color color, Align align) {
+    const Rect at(from + pad, line.top(), to - from - 2 * pad, line.height());
+    canvas_.write(at, canvas_.fitting(labels, at.width() - 1, Face::Small), color, Face::Small,
+                  align);
+  };
+  canvas_.picture().begin({.name = "parts of the history", .quiet = true});
+  write(now_, line.right(), {"now", ""}, Color::Muted, Align::Left);
+  if (!has_line()) return;
+  const double x = x_of(compacted_);
+  write(line.left(), x, {text("compacted below {}", compacted_), "compacted", ""}, Color::Muted,
+        Align::Right);
+  write(x, now_, {text("history begins at {}", compacted_), text("from {}", compacted_), ""},
+        Color::Text, Align::Left);
+}
+
+void RevisionAxis::draw_numbers(const Rect& line, std::uint32_t member, std::int64_t subject,
+                                Color color) const {
+  std::int64_t next = kFirstWrite;
+  for (const auto& [revision, x] : columns_) {
+    canvas_.picture().begin({.name = text("axis {}", revision), .quiet = true});
+    if (revision > next) {
+      const Rect fold(x - gap_, line.top(), gap_, line.height());
+      canvas_.picture().icon(Icon::Dots, fold.centre(), canvas_.px(9), Color::Muted, 1.2);
+      canvas_.picture().item(
+          {.area = fold, .name = text("Revisions {} to {} are folded", next, revision - 1)});
+    }
+    next = revision + 1;
+    const Rect at(x, line.top(), step_, line.height());
+    const bool is_subject = revision == subject;
+    canvas_.write(at, std::to_string(revision), is_subject ? color : Color::Muted,
+                  is_subject ? Face::DenseStrong : Face::Dense, Align::Centre);
+    canvas_.picture().item({.area = at.adjusted(1, 1, -1, -1),
+                            .name = text("Revision {}", revision),
+                            .ref = revision_ref(member, revision, "")});
+  }
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,193 @@
+#include "gui/scene/debugger/watcher_status.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include "base/text.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/changes/change_text.h"
+#include "gui/scene/cluster/client_card.h"
+#include "gui/scene/comparisons/comparison.h"
+#include "gui/scene/queries/step_index.h"
+
+namespace orrery::scene {
+namespace {
+
+using StatusWords = std::vector<std::string>;
+
+std::string size_text(std::uint64_t bytes) {
+  return bytes < 10'000 ? text("{} B", bytes) : text("{} kB", bytes / 1'000);
+}
+
+double share_of_capacity(std::uint64_t used, std::uint64_t capacity) {
+  return std::min(
+      1.0, static_cast<double>(used) / static_cast<double>(std::max<std::uint64_t>(1, capacity)));
+}
+
+// The watch, if only its application is paused, so that its client library keeps reading.
+const client::Watch* buffering_watch(const ShownWatcher& one) {
+  const client::Watch* watch = one.owner.watch;
+  return watch != nullptr && watch->app_paused && !watch->paused ? watch : nullptr;
+}
+
+std::string describe_client_buffer(const client::Watch& watch) {
+  return text("client buffer: {} in {} (unbounded)", counted(watch.buffered_events, "event"),
+              size_text(watch.buffered_bytes));
+}
+
+std::string describe_send_queue(const SendQueueFill& queue) {
+  return text("send queue: {} in {} (full at {} or more)", counted(queue.responses, "response"),
+              size_text(queue.bytes), size_text(queue.quota));
+}
+
+const watch::WatchStream* stream_of_watcher(const Scene& scene, const ShownWatcher& one) {
+  return scene.running(scene.member)->watches.streams().find(one.line.watcher_key.stream);
+}
+
+// The watcher's latest change of this kind, or null.
+template <class Kind>
+const narration::StateChange* latest_change(const ShownChanges& changes, const ShownWatcher& one) {
+  const auto found = std::ranges::find_if(changes | std::views::reverse, [&](const auto* change) {
+    return change->template as<Kind>() != nullptr &&
+           changed_watcher(*change) == one.line.watcher_key;
+  });
+  return found == changes.rend() ? nullptr : *found;
+}
+
+// What a watcher is owed, which is all that there is to say while nothing happens to it.
+StatusWords backlog_of(const Scene& scene, const ShownWatcher& one) {
+  const std::optional<std::uint64_t> owed = one.events.owed_count();
+  const std::int64_t behind =
+      scene.running(scene.member)->store.current_revision() + 1 - one.events.first_needed();
+  if (one.section == 0 || behind <= 0) return {one.owner.paused ? "reader paused" : "", ""};
+  if (one.events.first_needed() < scene.running(scene.member)->store.compact_revision())
+    return {text("needs {}, compacted", one.events.first_needed()), "too late"};
+  if (owed) return {text("{} to send", *owed)};
+  return {counted(static_cast<std::uint64_t>(behind), "revision") + " behind",
+          text("{} behind", behind), "behind"};
+}
+
+StatusWords advance_of(const Scene& scene, const ShownWatcher& one) {
+  if (one.section != 0) return backlog_of(scene, one);
+  const watch::WatchStream* stream = stream_of_watcher(scene, one);
+  if (stream != nullptr && !stream->events.empty()) return {"event queued", "queued"};
+  const client::Watch* watch = one.owner.watch;
+  if (watch == nullptr || watch->next_revision < one.line.watcher->min_revision)
+    return {"event sent", "sent"};
+  return {"client received event", "event received", "received"};
+}
+
+StatusWords news_of(const Scene& scene, const ShownWatcher& one) {
+  switch (one.line.relevance) {
+    case WatcherRelevance::Moved: {
+      // One action can span several moves, so the earlier group need not be the one just left.
+      const char* from =
+          kSectionLooks[static_cast<std::size_t>(section_of(one.line.old->place))].name;
+      return {text("was in {}", from), text("was {}", from), "moved"};
+    }
+    case WatcherRelevance::Created:
+      if (one.section != 0) break;
+      // One command can both create a watcher and deliver its first events.
+      if (one.owner.watch == nullptr || one.owner.watch->events == 0) return {"created"};
+      return {"client received event", "event received", "received"};
+    case WatcherRelevance::Paused: return {"reader paused", "paused"};
+    case WatcherRelevance::Resumed: return {"reader resumed", "resumed"};
+    case WatcherRelevance::Advanced: return advance_of(scene, one);
+    case WatcherRelevance::Matched: return {"matches the write", "matches"};
+    case WatcherRelevance::Queued: return {"event queued", "queued"};
+    case WatcherRelevance::Sent: return {"event sent", "sent"};
+    case WatcherRelevance::Received: return {"client received event", "event received", "received"};
+    case WatcherRelevance::Removed:
+    case WatcherRelevance::Marked:
+    case WatcherRelevance::Selected:
+    case WatcherRelevance::StillPaused:
+    case WatcherRelevance::None: break;
+  }
+  return backlog_of(scene, one);
+}
+
+}  // namespace
+
+std::vector<WatchBuffer> buffers_of(const Scene& scene, const ShownWatcher& one) {
+  std::vector<WatchBuffer> out;
+  if (const watch::WatchStream* stream = stream_of_watcher(scene, one)) {
+    const watch::EventChannel& channel = stream->events;
+    out.push_back({"channel", text("{}/{}", channel.used(), channel.slots()),
+                   share_of_capacity(channel.used(), channel.slots())});
+  }
+  const SendQueueFill queue =
+      send_queue_of(*scene.running(scene.member), one.line.watcher_key.stream);
+  if (queue.quota > 0) {
+    out.push_back(
+        {"send queue", size_text(queue.bytes), share_of_capacity(queue.bytes, queue.quota)});
+    out.push_back({"window", size_text(queue.unacknowledged),
+                   share_of_capacity(queue.unacknowledged, queue.window)});
+  }
+  if (one.owner.watch != nullptr && one.owner.watch->app_paused)
+    out.push_back({"client buffer", with_commas(one.owner.watch->buffered_events)});
+  return out;
+}
+
+std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& changes,
+                                        const ShownWatcher& one) {
+  if (one.line.relevance == WatcherRelevance::Removed) return {"canceled"};
+  if (one.line.watcher->place == watch::Place::Compacted)
+    return {text("needs {}, compacted", one.line.watcher->min_revision), "too late"};
+  if (const auto* room = compared<ChannelRoom>(scene);
+      room != nullptr && scene.comparison->watcher == one.line.watcher_key) {
+    if (!scene.comparison->held) return {"no room in the channel", "channel full", "full"};
+    return {"event queued", "queued"};
+  }
+  if (one.section != 0) return backlog_of(scene, one);
+  if (const auto* moved = latest_change<narration::WatcherMoved>(changes, one)) {
+    const std::string_view from = narration::group_name(moved->as<narration::WatcherMoved>()->from);
+    return {text("was in {}", from), text("was {}", from), "moved"};
+  }
+  if (const client::Watch* buffering = buffering_watch(one)) {
+    const std::uint64_t count = buffering->buffered_events;
+    return {text("app paused; {} buffered", count), text("{} buffered", count), "paused"};
+  }
+  const auto* delivery = latest_change<narration::WatchDelivered>(changes, one);
+  if (delivery == nullptr) return news_of(scene, one);
+  const auto& delivered = *delivery->as<narration::WatchDelivered>();
+  const char* const what = delivered.events == 0 ? "progress:" : "delivered";
+  return {text("{} revision {}", what, delivered.revision), text("{} {}", what, delivered.revision),
+          delivered.events == 0 ? "progress" : "delivered"};
+}
+
+std::string describe_watcher(const Scene& scene, const ShownChanges& changes,
+                             const ShownWatcher& one) {
+  const watch::Watcher& watcher = *one.line.watcher;
+  std::vector<std::string> parts{
+      text("n{} {} ({}), watches {}, min revision {}, {}", scene.member,
+           watch::to_text(one.line.watcher_key), one.owner.name, watch::range_text(watcher),
+           watcher.min_revision, one.section == 3 ? "canceled" : watch::to_text(watcher.place))};
+  if (const watch::WatchStream* stream = stream_of_watcher(scene, one))
+    parts.push_back(text("channel {}/{}", stream->events.used(), stream->events.slots()));
+  const SendQueueFill queue =
+      send_queue_of(*scene.running(scene.member), one.line.watcher_key.stream);
+  if (queue.responses > 0) parts.push_back(describe_send_queue(queue));
+  const client::Watch* watch = one.owner.watch;
+  if (watch != nullptr && watch->app_paused) parts.push_back(describe_client_buffer(*watch));
+  parts.push_back(watcher_status(scene, changes, one).front());
+  if (one.owner.client != 0) {
+    const bool is_live = watch != nullptr && one.line.relevance != WatcherRelevance::Removed;
+    parts.push_back(
+        text("client c{}{}", one.owner.client,
+             is_live ? ": " + received_events_text(scene.now, one.owner.client, *watch) : ""));
+  }
+  std::erase(parts, "");
+  return joined(parts, "; ");
+}
+
+std::string describe_paused_reader(const Scene& scene, const ShownWatcher& one) {
+  const std::string& name = one.owner.name;
+  if (const client::Watch* watch = buffering_watch(one))
+    return text("{}: the application is not reading; {}", name, describe_client_buffer(*watch));
+  const auto step =
+      scene.steps == nullptr ? std::nullopt : scene.steps->paused_at(name, scene.now.steps());
+  return text("{}: client c{} {}", name, one.owner.client,
+              step ? "stopped reading at step " + with_commas(*step) : "is not reading");
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,55 @@
+// Words the state of one watcher for the Watcher groups view: its status, its buffers and its accessible name.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "gui/scene/changes/shown_changes.h"
+#include "gui/scene/debugger/watcher_events.h"
+
+namespace orrery::scene {
+
+struct SectionLook {
+  const char* name;
+  const char* gloss;
+};
+
+inline constexpr std::array<SectionLook, kWatcherSections> kSectionLooks{{
+    {"synced", "gets events as writes are applied"},
+    {"unsynced", "catches up from the history"},
+    {"victims", "too slow: the channel was full"},
+    {"canceled", "gets no more events"},
+}};
+
+// A line with everything looked up that drawing it needs.
+struct ShownWatcher {
+  WatcherLine line;
+  std::size_t section = 0;
+  WatcherOwner owner;
+  WatcherEvents events;
+  std::string name = {};
+  std::string range = {};
+};
+
+// One of the buffers between the store and the application.
+struct WatchBuffer {
+  std::string name;
+  std::string amount;
+  double share = -1;  // how full it is, from 0 to 1; negative if it has no bound
+};
+
+// In the order in which an event passes them.
+std::vector<WatchBuffer> buffers_of(const Scene& scene, const ShownWatcher& one);
+
+// What the step did to the watcher, or else what holds it up. Longest first; the first may be empty.
+std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& changes,
+                                        const ShownWatcher& one);
+std::string describe_watcher(const Scene& scene, const ShownChanges& changes,
+                             const ShownWatcher& one);
+// Since when its reader has been paused, and what has piled up. requires: it is paused
+std::string describe_paused_reader(const Scene& scene, const ShownWatcher& one);
+
+}  // namespace orrery::scene

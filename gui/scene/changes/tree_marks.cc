@@ -30,7 +30,8 @@ class TreeMarker {
       tag(rotation.up, {"was below " + name_of(rotation.down), "moved up"});
     }
     canvas_.picture().end_part();
-    if (!tree_.nodes.empty()) draw_legend();
+    // The colors explain an edit, and play no part in a lookup.
+    if (!tree_.nodes.empty() && !(edit_.added.empty() && edit_.nodes.empty())) draw_legend();
   }
 
  private:

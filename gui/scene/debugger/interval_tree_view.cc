@@ -262,13 +262,12 @@ class TreePainter {
     if (!is_visited(node) && std::ranges::contains(lookup_.path, node)) return {};
     if (!lookup_.looks.contains(node) && parent && *parent < node &&
         lookup_.key < range_of(*parent).begin) {
-      return {"start is above the key", "start > key", "start > key"};
+      return {"skipped: its parent begins after the key", "skipped: further right", "skipped"};
     }
     const Blob& largest = nodes_[node].place.largest_end;
     if (before_end(lookup_.key, largest)) return {"not searched", "skipped", "skipped"};
     const std::string max = max_label(node, px(kTreeBoxWidth));
-    return {text("{} {} the key", max, largest == lookup_.key ? "equals" : "is below"),
-            max + " \u2264 key", "max \u2264 key"};
+    return {max + " \u2264 key, so skipped", max + " \u2264 key", "max \u2264 key"};
   }
 
   std::optional<std::size_t> node_of(const Interval& range) const {
@@ -746,7 +745,7 @@ class TreePainter {
     };
     if (matches(node)) return fitting({"matches " + watchers_of(node), "matches"});
     if (is_on_path(node) && lookup_.key < range_of(node).begin)
-      return fitting({"start is above the key", "start > key"});
+      return fitting({"begins after the key", "start > key"});
     if (is_on_path(node) && before_end(lookup_.key, nodes_[node].place.largest_end))
       return fitting({max + " > key", "max > key"});
     return is_new ? fitting({"new, " + max, "new"}) : max;
@@ -789,6 +788,12 @@ class TreePainter {
       // Without room for the sentence, the box of the removed range says as much.
       return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree",
               text("{} removed", counted(others + 1, "range")), ""};
+    }
+    if (has_lookup() && !nodes_.empty() && prefix_.empty()) {
+      const std::size_t hits = looks_below(whole_root_).matches;
+      return {hits == 0 ? "No range contains the key"
+                        : text("The key lies in {}", counted(hits, "range")),
+              ""};
     }
     if (prefix_.empty()) return {""};
     return {"Ranges under " + key_text(prefix_), "under " + key_text(prefix_), ""};

@@ -90,7 +90,8 @@ void RevisionAxis::draw_parts(const Rect& line) const {
                   align);
   };
   canvas_.picture().begin({.name = "parts of the history", .quiet = true});
-  write(now_, line.right(), {"now", ""}, Color::Muted, Align::Left);
+  write(now_, line.right(), {text("now: revision {}", newest_), "now", ""}, Color::Muted,
+        Align::Left);
   if (!has_line()) return;
   const double x = x_of(compacted_);
   write(line.left(), x, {text("compacted below {}", compacted_), "compacted", ""}, Color::Muted,

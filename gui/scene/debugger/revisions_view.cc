@@ -673,10 +673,11 @@ class RevisionPainter {
       canvas_.picture().line({at.left(), y}, {at.right(), y}, Color::Line, px(3));
     });
     if (window_.compacted() > 0) {
-      canvas_.legend_item(line, "compacted", [&](const Rect& at) {
-        canvas_.picture().box(at, Color::Faint);
-        canvas_.picture().line(at.top_right(), at.bottom_right(), Color::Muted, 1.6);
-      });
+      canvas_.legend_item(
+          line, text("compacted below {}", window_.compacted()), [&](const Rect& at) {
+            canvas_.picture().box(at, Color::Faint);
+            canvas_.picture().line(at.top_right(), at.bottom_right(), Color::Muted, 1.6);
+          });
     }
   }
 

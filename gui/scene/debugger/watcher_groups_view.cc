@@ -110,12 +110,16 @@ class WatcherPainter {
     }
   }
 
-  // Buffers matter where they fill: for a victim, and behind a reader that has stopped.
+  bool has_left_victims(const WatcherLine& line) const {
+    return ghosts_.contains(2) && changed_watcher(*ghosts_.at(2)) == line.watcher_key;
+  }
+
+  // Buffers matter where they fill or drain: for a victim, and behind a reader that has stopped.
   void choose_buffered(std::size_t max_count) {
     for (const std::size_t section : {2U, 1U, 0U}) {
       for (const WatcherLine& line : list_.sections[section]) {
         if (buffered_.size() == max_count) return;
-        if (section == 2 || owners_.find(line.watcher_key).paused)
+        if (section == 2 || owners_.find(line.watcher_key).paused || has_left_victims(line))
           buffered_.insert(line.watcher_key);
       }
     }
@@ -387,7 +391,8 @@ class WatcherPainter {
   }
 
   double draw_ghost(const narration::StateChange& change, double y) {
-    static constexpr std::array kReasons{"caught up", "missed writes", "channel full", "compacted"};
+    static constexpr std::array kReasons{"caught up", "unblocked, but behind", "channel full",
+                                         "compacted"};
     const auto& moved = *change.as<narration::WatcherMoved>();
     const auto stay = time_in_old_group(scene_, change);
     const std::string duration = stay ? " for " + narration::time_text(*stay) : "";
@@ -397,7 +402,7 @@ class WatcherPainter {
                     px(kGhostLine) - 2);
     const std::string words =
         canvas_.fitting({text("{} was here{}", moved.name, duration), "was here"},
-                        line.width() - px(100), Face::Small);
+                        line.width() - px(150), Face::Small);
     const double wide = canvas_.text_width(words, Face::Small) +
                         canvas_.text_width(reason, Face::SmallStrong) + px(22);
     const Rect box(line.left() - px(5), line.top(), wide, line.height());

@@ -106,6 +106,25 @@ StatusWords news_of(const Scene& scene, const ShownWatcher& one) {
   return backlog_of(scene, one);
 }
 
+// What the step compared, if it was about this watcher.
+StatusWords operands_of(const Scene& scene, const ShownWatcher& one) {
+  if (scene.comparison == nullptr || scene.comparison->watcher != one.line.watcher_key) return {};
+  if (compared<ChannelRoom>(scene) != nullptr) {
+    if (!scene.comparison->held) return {"no room in the channel", "channel full", "full"};
+    return {"event queued", "queued"};
+  }
+  const auto against_store = [](const char* verb, std::int64_t revision, std::int64_t store) {
+    const char* const sign = revision > store ? ">" : "\u2264";
+    return StatusWords{text("{} {} {} store's {}", verb, revision, sign, store),
+                       text("{} {} {}", revision, sign, store)};
+  };
+  if (const auto* start = compared<WatcherStart>(scene); start != nullptr && start->revision > 0)
+    return against_store("new, from", start->revision, start->store);
+  if (const auto* state = compared<CatchUpState>(scene))
+    return against_store("needs", state->needed, state->store);
+  return {};
+}
+
 }  // namespace
 
 std::vector<WatchBuffer> buffers_of(const Scene& scene, const ShownWatcher& one) {
@@ -133,11 +152,7 @@ std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& 
   if (one.line.relevance == WatcherRelevance::Removed) return {"canceled"};
   if (one.line.watcher->place == watch::Place::Compacted)
     return {text("needs {}, compacted", one.line.watcher->min_revision), "too late"};
-  if (const auto* room = compared<ChannelRoom>(scene);
-      room != nullptr && scene.comparison->watcher == one.line.watcher_key) {
-    if (!scene.comparison->held) return {"no room in the channel", "channel full", "full"};
-    return {"event queued", "queued"};
-  }
+  if (StatusWords words = operands_of(scene, one); !words.empty()) return words;
   if (one.section != 0) return backlog_of(scene, one);
   if (const auto* moved = latest_change<narration::WatcherMoved>(changes, one)) {
     const std::string_view from = narration::group_name(moved->as<narration::WatcherMoved>()->from);

@@ -82,7 +82,7 @@ TEST_F(QuietWindow, ToolsComeWithTheKeyboardOrATouchAndMoveNothing) {
   const std::map<QString, const char*> prompts{{u"raft-logs"_s, "Key"},
                                                {u"revisions"_s, "Filter"},
                                                {u"watchers"_s, "Filter"},
-                                               {u"interval-tree"_s, "red"}};
+                                               {u"interval-tree"_s, "Look up"}};
   QPointingDevice* screen = QTest::createTouchDevice();
   screen->setParent(qApp);
   for (const auto& [name, prompt] : prompts) {

@@ -264,7 +264,7 @@ const Watch* Client::find_watch(std::string_view name) const {
 }
 
 const Watch* Client::watch_on(std::uint64_t stream) const {
-  const std::vector<std::uint64_t> all = login_for_watch(state_, stream);
+  const std::vector<std::uint64_t> all = watches_on(state_, stream);
   return all.empty() ? nullptr : state_.watches.find(all.front());
 }
 

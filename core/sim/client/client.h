@@ -34,6 +34,10 @@
 //                               on_call_answer   retries, or passes the last attempt's answer to conclude
 //   etcdctl/compound_calls.cc   take_response    sends the command's next request, or finishes it
 //
+// A watch begins at open_watch in streams/watch_stream.cc, and its events arrive in streams/watch_responses.cc. A lease
+// is renewed from start_keep_alive in streams/keep_alive.cc on. Tests of the server model keep runs replayable that an
+// earlier Orrery saved. The newest model is etcd's behavior, so you can skip the other branches.
+//
 //   invariant: a call's timestamps and response never change once set, so calls() is the client's history.
 //   from: etcd client/v3 (client.go, retry_interceptor.go, watch.go, lease.go, concurrency); grpc-go clientconn.go
 #pragma once

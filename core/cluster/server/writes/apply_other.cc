@@ -1,5 +1,5 @@
 // Leads the entries other than a put, a delete or a transaction through the apply lane's Begin and Change phases.
-// The files beside this one say what each of them does.
+// Their effects are in apply_services.cc, leases/apply_leases.cc and maintenance/apply_compaction.cc.
 //   from: etcd server/etcdserver/apply/uber_applier.go (dispatch), server.go (noSideEffect)
 #include "server/simulator/bugs.h"
 #include "server/writes/apply_parts.h"

@@ -1,4 +1,4 @@
-// Declares what the phases in apply_lane.cc call in this folder. Internal to the server.
+// Declares what the phases in apply_lane.cc call, in this folder and in others. Internal to the server.
 //   in: the sources that are named below
 #pragma once
 

@@ -1,8 +1,8 @@
 // A command of etcdctl: the caller of the unary calls in connections/unary_call.h.
 //
 // clientv3 knows nothing of commands. It gets a request and some options, and returns a response or an error. etcdctl
-// chooses the options when the command begins, and decides afterward whether the command is over. So this header is all
-// that the layer below knows of etcdctl.
+// chooses the options when the command begins, and decides afterward whether the command is over. The layer below
+// calls the functions here, and reads the options in Call::plan.
 //
 //   differs: etcdctl sets no deadline for `txn`, `user`, `role`, `lease list`, `lease timetolive`,
 //            `lease keep-alive --once` and `snapshot save`, and can wait forever. The console must return, so it ends

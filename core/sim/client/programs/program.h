@@ -158,7 +158,7 @@ struct Monkey {
 
 using Work = OneOf<LockHold, Observe, KeepAlive, Transfer, ListWatch, Monkey>;
 
-// Input that arrived for a paused program and awaits its resumption.
+// A program's input: a call's answer, a watch's response or, with neither, its timer. A paused program queues it.
 struct PendingInput {
   std::uint64_t call = 0;  // the call that was answered, or 0 if the input is for `watch`
   std::uint64_t watch = 0;

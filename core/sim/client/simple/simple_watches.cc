@@ -45,7 +45,7 @@ void resume_all(ClientContext& context, const std::vector<std::uint64_t>& lost) 
 }
 
 void resume_stream(ClientContext& context, std::uint64_t stream) {
-  std::vector<std::uint64_t> lost = login_for_watch(context.client, stream);
+  std::vector<std::uint64_t> lost = watches_on(context.client, stream);
   std::erase_if(lost, [&](std::uint64_t one) {
     return context.client.watches.find(one)->state == Watch::State::Canceled;
   });
@@ -58,7 +58,7 @@ void open_watch(ClientContext& context, std::uint64_t number) {
   if (!context.client.watches.find(number)->endpoints.empty()) {
     Watch& watch = context.watch(number);
     // A watch that joins a stream stays on that stream's connection.
-    const bool is_alone = login_for_watch(context.client, watch.stream).size() == 1;
+    const bool is_alone = watches_on(context.client, watch.stream).size() == 1;
     if (is_alone && !skip_silent(context, watch.endpoints, watch.via))
       return context.set_timer({TimerId::Kind::Watch, number}, context.now() + kRedial.value());
   }

@@ -34,12 +34,12 @@ void give_credit(ClientContext& context, const Watch& watch) {
   const WatchConnection* connection = context.client.watch_connections.find(watch.via);
   if (connection == nullptr) return;
   std::uint64_t read = 0;
-  for (const std::uint64_t number : login_for_watch(context.client, watch.stream)) {
+  for (const std::uint64_t number : watches_on(context.client, watch.stream)) {
     read += context.client.watches.find(number)->read_bytes;
   }
   const std::uint32_t window = watch.small_buffers ? server::kSmallWindow : connection->window;
   if (read == 0 || read < window / 4) return;
-  for (const std::uint64_t number : login_for_watch(context.client, watch.stream)) {
+  for (const std::uint64_t number : watches_on(context.client, watch.stream)) {
     if (context.client.watches.find(number)->read_bytes != 0) context.watch(number).read_bytes = 0;
   }
   context.client.new_traffic.bytes_sent += kUpdateBytes;
@@ -48,7 +48,7 @@ void give_credit(ClientContext& context, const Watch& watch) {
 }
 
 void Client::on(ClientContext& context, std::uint32_t from, const server::DataFrame& frame) {
-  for (const std::uint64_t number : login_for_watch(context.client, frame.stream)) {
+  for (const std::uint64_t number : watches_on(context.client, frame.stream)) {
     if (context.client.watches.find(number)->via != from) continue;
     return take_bytes(context, context.watch(number), frame.bytes);
   }

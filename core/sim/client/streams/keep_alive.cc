@@ -234,7 +234,7 @@ void keep_alive_endpoints_changed(ClientContext& context, std::uint64_t process)
   if (!stream) return;
   if (stream->progress == SendState::AwaitsConnection)
     stream->sends_at = next_chance(context, keep_alive_route(context, process));
-  // A member looks for its leader once per election timeout, and ends the stream when it has missed it three times.
+  // A member checks once per election timeout, and ends the stream at its third miss: 2.5 timeouts on average.
   const bool is_leaderless = stream->progress == SendState::Sent &&
                              context.network.of(stream->via) == MemberReach::Serving &&
                              context.effects.endpoints().leaderless.has(stream->via);

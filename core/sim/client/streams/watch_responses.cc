@@ -113,7 +113,7 @@ std::uint64_t watch_for(const ClientContext& context, std::uint32_t from,
   const rpc::WatchResponse& response = answer.response;
   std::uint64_t first_open = 0;
   std::uint64_t first_requested = 0;
-  for (const std::uint64_t number : login_for_watch(context.client, answer.stream)) {
+  for (const std::uint64_t number : watches_on(context.client, answer.stream)) {
     const Watch& watch = *context.client.watches.find(number);
     // A restarted member assigns new IDs.
     if (watch.via != from || watch.state == Watch::State::Canceled) continue;
@@ -144,7 +144,7 @@ bool ends_stream(const ClientContext& context, const rpc::WatchResponse& respons
 
 std::vector<std::uint64_t> live_watches(const ClientContext& context, std::uint32_t from,
                                         std::uint64_t stream) {
-  std::vector<std::uint64_t> out = login_for_watch(context.client, stream);
+  std::vector<std::uint64_t> out = watches_on(context.client, stream);
   std::erase_if(out, [&](std::uint64_t number) {
     const Watch& watch = *context.client.watches.find(number);
     return watch.via != from || watch.state == Watch::State::Canceled;

@@ -255,7 +255,7 @@ void drop_stream(ClientContext& context, std::uint64_t number) {
   if (known.state == Watch::State::Canceled) return;
   const std::uint64_t stream = known.stream;
   context.send(known.via, server::CallReset{.number = stream, .is_watch = true});
-  for (const std::uint64_t one : login_for_watch(client, stream)) {
+  for (const std::uint64_t one : watches_on(client, stream)) {
     context.library.stop_waiting(context, one);
     Watch& watch = context.watch(one);
     watch.state = Watch::State::Canceled;
@@ -289,7 +289,7 @@ Route route_of(const Watch& watch, std::uint64_t number) {
           .about = {.watch = number, .program = watch.program}};
 }
 
-std::vector<std::uint64_t> login_for_watch(const ClientState& client, std::uint64_t stream) {
+std::vector<std::uint64_t> watches_on(const ClientState& client, std::uint64_t stream) {
   std::vector<std::uint64_t> out;
   auto at = client.on_streams.lower_bound(std::pair(stream, std::uint64_t{0}));
   for (; at != client.on_streams.end() && at->first.first == stream; ++at) {

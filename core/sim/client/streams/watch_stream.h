@@ -56,7 +56,7 @@ void watch_logged_in(ClientContext& context, const Call& login);
 bool retry_watch_login(ClientContext& context, const Call& login, const Error& error);
 
 Route route_of(const Watch& watch, std::uint64_t number);
-std::vector<std::uint64_t> login_for_watch(const ClientState& client, std::uint64_t stream);
+std::vector<std::uint64_t> watches_on(const ClientState& client, std::uint64_t stream);
 // Assigns the watch to a stream, without sending its create request yet.
 void put_on_stream(ClientContext& context, std::uint64_t number, std::uint64_t stream);
 // Prepares a watch for resuming, and returns false if it is no longer wanted. `new_streams` maps the lost streams to

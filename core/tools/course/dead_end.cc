@@ -13,7 +13,7 @@ namespace {
 
 // In a run with faults, a line such as `settle` may never end. There is one callback for every 16 steps.
 constexpr std::size_t kMaxSolutionCallbacks = 10'000;
-// Each press of Step is a command, so earlier commands are bisected.
+// The last few commands are tried one by one. Earlier ones are bisected, because each press of Step is a command.
 constexpr std::size_t kCommandsTriedInTurn = 6;
 
 std::vector<script::Command> solution_of(const LabProgress& course) {

@@ -18,7 +18,7 @@ struct DeadEnd {
   std::string command() const;
 };
 
-// Plays the solution on copies of the run. The student may have done its first lines, so each of its endings is tried.
+// Plays the solution on copies of the run. The student may have done its first lines, so every suffix of it is tried.
 // Returns nothing if one reaches the goal within the limits, or if there is no solution to try.
 std::optional<DeadEnd> find_dead_end(LabProgress& course);
 

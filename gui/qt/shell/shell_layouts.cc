@@ -73,7 +73,7 @@ QString WindowShell::current_name(const QString& panel) const {
   return q(find_panel(panel.toStdString(), has_panel()));
 }
 
-// A lab's text talks about the grid.
+// A lab's text refers to all four views, so there is no single large view beside its guide.
 LayoutNeeds WindowShell::layout_needs() const {
   return {.has_guide = has_guide_,
           .has_program = has_program_,

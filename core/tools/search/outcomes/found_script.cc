@@ -145,7 +145,7 @@ std::string script_of(const Find& find, const FaultSearch& search,
       if (one.line == i) out += one.text + "\n";
     }
     if (i == lines.size()) break;
-    // A script ends at a line that fails.
+    // A line that failed without a step would end the script, so it becomes a comment, unless it is the goal.
     const bool is_goal =
         goal && goal->kind == Goal::Kind::FailedCheck && first_failed_check(find.trial) == i;
     const bool is_skipped = !lines[i].error.empty() && lines[i].begin == lines[i].end && !is_goal;

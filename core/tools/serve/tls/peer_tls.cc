@@ -70,7 +70,7 @@ Result<std::shared_ptr<PeerTls>> PeerTls::open(const PeerTlsOptions& options) {
 std::unique_ptr<TlsStream> PeerTls::answer(int descriptor) {
   if (!options_.own.empty()) (void)renew(called_);
   if (called_.context == nullptr) return nullptr;
-  const TlsStream::Side side{.is_called = true,
+  const TlsStream::Side side{.is_server = true,
                              .checks_address = !options_.skips_address_check,
                              .crl_file = options_.own.client_crl_file};
   return std::make_unique<TlsStream>(called_.context.get(), descriptor, side);

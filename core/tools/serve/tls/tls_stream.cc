@@ -112,8 +112,8 @@ void TlsStream::find_other_side(int descriptor) {
 }
 
 void TlsStream::fail(const std::string& reason) {
-  // A client that disconnects silently after the handshake is not worth logging.
-  if (state_ != State::Open || !side_.is_called) why_ = reason;
+  // A server keeps no reason once the connection is open, because most such failures are clients that just leave.
+  if (state_ != State::Open || !side_.is_server) why_ = reason;
   state_ = State::Failed;
 }
 
@@ -166,7 +166,7 @@ TlsStream::TlsStream(SSL_CTX* context, int descriptor, const Side& side)
     : ssl_(::SSL_new(context)), side_(side) {
   find_other_side(descriptor);
   attach_socket(ssl_, descriptor);
-  if (side.is_called) {
+  if (side.is_server) {
     ::SSL_set_accept_state(ssl_);
   } else {
     ::SSL_set_connect_state(ssl_);

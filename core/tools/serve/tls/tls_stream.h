@@ -19,7 +19,7 @@ namespace orrery::net {
 class TlsStream {
  public:
   struct Side {
-    bool is_called = false;  // true on the server side
+    bool is_server = false;
     // Client side: the host that the server's certificate must name; empty accepts any.
     std::string host = {};
     // Server side: the client's certificate must name the address that it connects from.

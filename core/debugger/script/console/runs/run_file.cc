@@ -78,7 +78,8 @@ struct RunReplayer {
   std::uint64_t all = 0;
   bool is_older = false;
   std::uint64_t performed = 0;
-  bool are_others = false;  // the worlds that the file has digests of
+  // Set once a member is down in an older run of a program. The file's digests no longer apply then.
+  bool has_other_worlds = false;
 
   Result<void> perform(const std::vector<RecordedCommand>& commands) {
     for (const RecordedCommand& command : commands) {
@@ -95,8 +96,8 @@ struct RunReplayer {
       return fail(Errc::Budget, "the replay was canceled");
     if (auto done = perform_line(timeline, file, line); !done) return done;
     performed += line.times;
-    are_others = are_others || (is_older && !all_run(timeline.world()));
-    return are_others ? Result<void>() : compare(timeline, file, line);
+    has_other_worlds = has_other_worlds || (is_older && !all_run(timeline.world()));
+    return has_other_worlds ? Result<void>() : compare(timeline, file, line);
   }
 };
 

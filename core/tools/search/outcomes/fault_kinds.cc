@@ -18,7 +18,9 @@ using script::FaultRow;
 std::string listed_in_rows(std::string_view FaultRow::* column) {
   std::vector<std::string> words;
   for (const FaultRow& row : script::offered_faults()) {
-    if (std::ranges::count(words, row.*column) == 0) words.emplace_back(row.*column);
+    for (const std::string_view word : split_fields(row.*column, ", ")) {
+      if (std::ranges::count(words, word) == 0) words.emplace_back(word);
+    }
   }
   return joined(words, ", ");
 }
@@ -111,7 +113,7 @@ Result<std::vector<FaultChoice>> parse_fault_families(std::string_view list) {
   for (const std::string& word : split_list(list == "all" ? "" : list)) {
     const std::size_t known = out.size();
     for (const FaultRow& row : script::offered_faults()) {
-      if (row.family == word) out.push_back({row.kind});
+      if (std::ranges::count(split_fields(row.family, ", "), word) > 0) out.push_back({row.kind});
     }
     if (out.size() > known) continue;
     const auto one = parse_fault_choices(word);

@@ -20,6 +20,9 @@ constexpr std::size_t kShortestReach = 2;
 constexpr std::size_t kStepsPerSide = 120'000;
 // If two moments are further apart, a window's edge may lie anywhere among the heartbeats between them.
 constexpr Nanos kSharpEdge = millis(100);
+// A narrower window may be a rare way to the same result, beside a common one in a later wait.
+constexpr Nanos kWideWindow = seconds(1);
+constexpr std::size_t kLongLinesTried = 3;
 
 // Where real etcd could be stopped instead of at this moment: between two lines, or else at a failpoint.
 std::vector<FaultMoment> real_moments_near(const Baseline& on, const PlacedFault& found) {
@@ -134,10 +137,32 @@ void add_window(Find& find, const FaultStage& stage, const FindCheck& check,
   find.window = window_between(on, all, own - before.moments, own + after.moments);
   if (before.has_untried || after.has_untried)
     find.window->sentence += " Only some of the moments in between were tried.";
-  // The step that opens the window is the one that matters, and not the last one before the fault.
-  if (const FaultMoment& opening = *all[own - before.moments];
-      opening.event && opening.line == found.moment.line)
-    found.description = describe(found.fault, opening, on.lines());
+}
+
+// The same find at another moment, if it works as well there.
+std::optional<Find> moved_to(const FaultMoment& moment, const Find& find, const FaultStage& stage,
+                             const FindCheck& check, const ProgressCallback& progress) {
+  if (stage.first && moment.position <= stage.first->moment.position) return std::nullopt;
+  auto other = check.play_and_judge(stage.faults_with(moment, find.faults.back().fault), progress);
+  if (!is_as_good(other, find) || other->mechanisms() != find.mechanisms()) return std::nullopt;
+  if (stage.first && check.play_and_judge({other->faults.back()}, progress)) return std::nullopt;
+  return other;
+}
+
+// The starts of the lines in which the scenario spends most of its time.
+std::vector<const FaultMoment*> starts_of_long_lines(const Baseline& on) {
+  std::vector<std::pair<std::int64_t, std::size_t>> lengths;
+  for (std::size_t line = on.first_request(); line < on.lines().size(); ++line) {
+    const std::int64_t length = on.world_before(line + 1).now() - on.world_before(line).now();
+    if (length >= kWideWindow.value()) lengths.emplace_back(length, line);
+  }
+  std::ranges::sort(lengths, std::ranges::greater());
+  std::vector<const FaultMoment*> out;
+  for (const auto& [length, line] : lengths) {
+    if (out.size() < kLongLinesTried && !on.moments(line).empty())
+      out.push_back(&on.moments(line).front());
+  }
+  return out;
 }
 
 }  // namespace
@@ -172,14 +197,19 @@ Find with_window(Find find, const FaultStage& stage, const FindCheck& check,
                            : std::vector<FaultMoment>();
   for (const FaultMoment& moment : moments) {
     if (!progress.lasts(0, 0)) break;
-    if (stage.first && moment.position <= stage.first->moment.position) continue;
-    auto other = check.play_and_judge(stage.faults_with(moment, found.fault), progress);
-    if (!is_as_good(other, find) || other->mechanisms() != find.mechanisms()) continue;
-    if (stage.first && check.play_and_judge({other->faults.back()}, progress)) continue;
+    auto other = moved_to(moment, find, stage, check, progress);
+    if (!other) continue;
     find = *std::move(other);
     break;
   }
   add_window(find, stage, check, progress);
+  if (!find.window || find.window->width >= kWideWindow) return find;
+  for (const FaultMoment* moment : starts_of_long_lines(*stage.baseline)) {
+    auto other =
+        progress.lasts(0, 0) ? moved_to(*moment, find, stage, check, progress) : std::nullopt;
+    if (other) add_window(*other, stage, check, progress);
+    if (other && other->window && other->window->width >= kWideWindow) return *std::move(other);
+  }
   return find;
 }
 

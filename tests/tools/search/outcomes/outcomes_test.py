@@ -116,7 +116,7 @@ class Search(unittest.TestCase):
         self.assertEqual((found["script"], found["file"]), (found["finds"][0]["script"], found["finds"][0]["file"]))
 
     def test_a_search_without_a_run_is_open(self):
-        self.assertEqual(fuzz(["cluster 1", "settle", "put a 1"], "--only", "partitions").returncode, 3)
+        self.assertEqual(fuzz(["cluster 1", "settle", "put a 1"], "--only", "isolate").returncode, 3)
 
     def test_the_console_adds_the_find_that_is_picked(self):
         typed = ["cluster 1", "settle", "put a 1", "outcomes --find failed-write --faults crash=20s,freeze=9s --json"]

@@ -118,7 +118,7 @@ TEST(FaultTable, AFaultHasACommandAndPlainWords) {
 TEST(FaultTable, ListsOfKindsAndFamilies) {
   const std::pair<const char*, const char*> rows[] = {
       {"crashes", "crash,kill"},
-      {"partitions,disks", "isolate,silent-isolate,disk"},
+      {"partitions,disks", "isolate,silent-isolate,cut-off,silent-cut-off,disk"},
       {"clients", "cut-off,silent-cut-off"},
       {"crash=20s,freeze", "crash=20s,freeze"},
       {"all", ""},
@@ -294,6 +294,28 @@ TEST(Search, TheExpectLinesTellASlowDiskFromACrash) {
   EXPECT_THAT(finds[0].mechanisms(), ElementsAre(Mechanism{FaultKind::Disk, TargetRole::Leader}));
   EXPECT_THAT(words_of(finds[0]).sign, HasSubstr("slow fdatasync"));
   EXPECT_TRUE(finds[0].window);
+}
+
+TEST(Search, AWideWindowInALaterWaitWinsOverANarrowOne) {
+  const std::vector<Find> finds =
+      finds_of(planned("cluster 3 --as v3.4.23; settle; put k 1; watch k --endpoints=n1,n2,n3; "
+                       "repeat 5 put other %; compact 7; run 5s",
+                       "canceled-watch", "crash"));
+  ASSERT_FALSE(finds.empty());
+  EXPECT_GE(finds[0].window.value().width, seconds(1));
+}
+
+TEST(Search, AFindIsDescribedByTheMomentOfItsLine) {
+  const FaultSearch search = planned(
+      "cluster 3; settle; put a 1; expect c1.error != \"\" and "
+      "exists(\"a\")",
+      "", "isolate", true);
+  const std::vector<Find> finds = finds_of(search);
+  ASSERT_FALSE(finds.empty());
+  for (const Find& find : finds) {
+    const PlacedFault& one = find.faults.back();
+    EXPECT_EQ(one.description, describe(one.fault, one.moment, search.baseline().lines()));
+  }
 }
 
 TEST(Search, ADiskCanBeSlowWithoutAnElection) {

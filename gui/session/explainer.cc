@@ -7,6 +7,7 @@
 #include "explain/link_evidence.h"
 #include "gui/scene/why/why_topic.h"
 #include "gui/session/controller.h"
+#include "gui/session/line_wording.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/debugger/program_links.h"
@@ -119,7 +120,12 @@ Result<explain::WhyQuestion> Explainer::choose_question() const {
   const std::size_t narrated =
       since == host_.position() ? since : host_.cursor_narration().position;
   const explain::StepTopic step{.step = narrated == 0 ? host_.position() : narrated};
-  return since == 0 ? explain::question_about(timeline, step) : question_about_step(step.step);
+  if (since == 0) return explain::question_about(timeline, step);
+  auto question = question_about_step(step.step);
+  // The button stands beside the banner too, and a step that ends nothing is the lesser news.
+  const bool is_plain = question && holds_alternative<explain::StepTopic>(question->topic);
+  if (!is_plain || !prefers_headline_ || !timeline.at_tip()) return question;
+  return question_about_violation().or_else([&](const Error&) { return question; });
 }
 
 // A lab that asks the student to find a bug or a missing rule must not have Why? point at the line. Nor must it
@@ -130,10 +136,12 @@ explain::WhyOptions Explainer::options() const {
           .tries_remedies = host_.lab().number == 0};
 }
 
-std::shared_ptr<explain::ScenarioReplays> Explainer::replays_for(
-    const explain::WhyQuestion& question) {
-  if (!holds_alternative<explain::ResultOutcome>(question.outcome)) return nullptr;
-  return scenario::replays_of(host_.session().scenario(), host_.interpreter());
+// An answer calls a fault what its row in Scenario does. The pointer is never compared.
+std::shared_ptr<explain::ScenarioReplays> Explainer::replays() const {
+  return scenario::replays_of(host_.session().scenario(), host_.interpreter(), {},
+                              [this](const scenario::UserLine& line, std::size_t at) {
+                                return fired_fault_words(line, host_.timeline(), at);
+                              });
 }
 
 void Explainer::ask(Result<explain::WhyQuestion> question, scene::TypedQuestion typed) {
@@ -151,7 +159,8 @@ void Explainer::ask(Result<explain::WhyQuestion> question, scene::TypedQuestion 
     chain_ = model_.answer.links;
   } else if (question) {
     explain::WhyOptions settings = options();
-    settings.scenario = replays_for(*question);
+    if (!holds_alternative<explain::NoOutcome>(question->outcome)) settings.scenario = replays();
+    plays_lines_ = settings.scenario != nullptr;
     job_.emplace(host_.timeline(), *std::move(question), settings);
     take_answer();
   } else {
@@ -192,8 +201,7 @@ void Explainer::advance() {
   if (!has_work() || host_.is_busy()) return;
   if (saved_ && !job_) return show_saved_choice(*std::exchange(saved_, std::nullopt));
   if (is_stale_) return ask(choose_question());
-  if (host_.branch().length() > kLongestRunInSlices &&
-      holds_alternative<explain::ResultOutcome>(model_.answer.question.outcome)) {
+  if (host_.branch().length() > kLongestRunInSlices && plays_lines_) {
     // The front end handles events meanwhile, and may close the answer.
     explain::WhyJob job = *std::exchange(job_, std::nullopt);
     host_.work("Testing the causes.", [&](const ProgressCallback& progress_callback) {
@@ -221,7 +229,7 @@ void Explainer::offer_questions() {
   if (!model_.typed.readings.absent_error.empty() ||
       host_.scenario_panels().answers(model_.typed.text))
     model_.other_questions.push_back({kFindOutcomeLabel, "why outcome"});
-  if (is_held_ && !model_.chosen) {
+  if ((is_held_ || (prefers_headline_ && explains_violation())) && !model_.chosen) {
     const bool has_topic = scene::topic_of(host_.timeline(), selected_).has_value();
     model_.other_questions.push_back(
         {has_topic ? "Ask about the selection instead" : "Ask about this step instead", "why ask"});
@@ -278,7 +286,8 @@ void Explainer::reset() {
   branch_ = host_.timeline().branch();
 }
 
-// The harm is what differs from the run with the fix, so finding it takes the whole answer.
+// The harm is what differs from the run with the fix, so finding it takes the whole answer. A bug's story has no
+// scenario, so this leaves the lines out, and a saved story opens with the answer that it had.
 std::optional<std::size_t> Explainer::find_harm() {
   Result<explain::WhyAnswer> explained;
   host_.work("Looking for the harm.", [&](const ProgressCallback& progress_callback) {

@@ -124,7 +124,7 @@ class Explainer {
   Result<explain::WhyQuestion> question_about_violation() const;
   Result<explain::WhyQuestion> question_about_step(std::size_t step) const;
   explain::WhyOptions options() const;
-  std::shared_ptr<explain::ScenarioReplays> replays_for(const explain::WhyQuestion& question);
+  std::shared_ptr<explain::ScenarioReplays> replays() const;
   void ask(Result<explain::WhyQuestion> question, scene::TypedQuestion typed = {});
   void take_answer();
   void list_links();
@@ -156,6 +156,7 @@ class Explainer {
   scene::WhyModel model_;
   std::vector<explain::WhyLink> chain_;  // the answer's own links
   std::optional<explain::WhyJob> job_;
+  bool plays_lines_ = false;  // the job does
   bool is_stale_ = false;
   // Once the user has clicked into an answer, it stays while they look around. Until then it follows the cursor.
   bool is_held_ = false;

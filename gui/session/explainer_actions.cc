@@ -114,6 +114,9 @@ void Explainer::choose_question_by(std::string_view verb, std::string_view argum
   if (verb == "reading") ask_reading(model_.typed, leading_number<std::size_t>(argument) - 1);
   if (verb == "violation" && is_open_) ask(question_about_violation());
   if (verb != "headline") return;
+  // The headline of a tried fault is about a request, whose result comes later.
+  if (const std::string action = host_.scenario_panels().headline_question(); !action.empty())
+    return host_.scenario_panels().apply(action);
   is_open_ = prefers_headline_ = true;
   ask(choose_question());
 }
@@ -224,11 +227,9 @@ std::string Explainer::play_next_link() {
 // -- side by side
 
 std::string Explainer::what_if(std::size_t step) {
-  return show_beside(
-      [this, step, question = model_.answer.question](explain::WhatIfOptions settings) {
-        settings.scenario = replays_for(question);
-        return explain::what_if_without(host_.timeline(), step, &question, settings);
-      });
+  return show_beside([this, step, question = model_.answer.question](const auto& settings) {
+    return explain::what_if_without(host_.timeline(), step, &question, settings);
+  });
 }
 
 std::string Explainer::show_other_run(std::size_t row) {
@@ -257,7 +258,9 @@ std::string Explainer::show_beside(const Replay& replay) {
   Result<explain::Counterfactual> other;
   std::unique_ptr<SideBySide> side;
   host_.work("Replaying the run.", [&](const ProgressCallback& progress_callback) {
-    other = replay({.programs = options().programs, .progress_callback = progress_callback});
+    other = replay({.programs = options().programs,
+                    .progress_callback = progress_callback,
+                    .scenario = replays()});
     if (other) side = std::make_unique<SideBySide>(host_, *other, answer, progress_callback);
   });
   if (host_.long_work().is_stopped() || !is_open_) return {};

@@ -27,19 +27,6 @@ std::string added_fault_words(const std::string& fault, const sim::World& world)
   return fault;
 }
 
-// `at` is the position at which the fault struck. Empty if it waited for a condition, which the user has written.
-std::string fired_fault_words(const scenario::UserLine& line, sim::Timeline timeline,
-                              std::size_t at) {
-  const auto command = script::parse_command_text("", line.armed);
-  const script::Arguments& when = get<script::PlainCommand>(command->body).arguments;
-  if (!when.has("EVENT")) return {};
-  const sim::World before = timeline.world_at(at - 1);
-  const sim::World after = timeline.world_at(at);
-  return text("{}, after {}", added_fault_words(when.text("TEXT"), after),
-              outcomes::step_label(before, timeline.action_before(at), after,
-                                   {*script::parse_event(when.text("EVENT"))}));
-}
-
 // Empty if the wait reads well as it is.
 std::string wait_words(const scenario::UserLine& line) {
   const auto command = command_of(line);
@@ -59,6 +46,18 @@ std::string wait_words(const scenario::UserLine& line) {
 }
 
 }  // namespace
+
+std::string fired_fault_words(const scenario::UserLine& line, sim::Timeline timeline,
+                              std::size_t at) {
+  const auto command = script::parse_command_text("", line.armed);
+  const script::Arguments& when = get<script::PlainCommand>(command->body).arguments;
+  if (!when.has("EVENT")) return {};
+  const sim::World before = timeline.world_at(at - 1);
+  const sim::World after = timeline.world_at(at);
+  return text("{}, after {}", added_fault_words(when.text("TEXT"), after),
+              outcomes::step_label(before, timeline.action_before(at), after,
+                                   {*script::parse_event(when.text("EVENT"))}));
+}
 
 LineWording::Words LineWording::of(const scenario::UserLine& line,
                                    const scenario::WitnessedRun& run,

@@ -11,6 +11,10 @@
 
 namespace orrery::gui {
 
+// The words for a `when` that struck at position `at`. Empty if it waited for a condition, which the user has written.
+std::string fired_fault_words(const scenario::UserLine& line, sim::Timeline timeline,
+                              std::size_t at);
+
 class LineWording {
  public:
   struct Words {

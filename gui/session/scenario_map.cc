@@ -72,6 +72,12 @@ std::string OutcomeMapPanel::headline() const {
   return is_there ? added_->sentence : "";
 }
 
+std::string OutcomeMapPanel::headline_question() const {
+  const auto row = headline().empty() ? std::nullopt : lines_.row_with(added_->subject);
+  if (!row || !lines_.model().rows[*row].has_client) return {};
+  return text("scenario why line=@{}", added_->subject);
+}
+
 // The index of this line of the scenario among `lines`, or else of the next one that they have.
 std::size_t OutcomeMapPanel::index_near(const scenario::UserLines& lines, std::uint64_t id) const {
   const scenario::UserLines& all = scenario().lines();

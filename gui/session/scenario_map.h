@@ -39,6 +39,7 @@ class OutcomeMapPanel {
   const scene::OutcomesModel& model() const { return outcomes_; }
   // What the tried or found fault does, while the cursor is at that fault; otherwise empty.
   std::string headline() const;
+  std::string headline_question() const;
 
  private:
   // A fault that the map has added to the scenario.
@@ -47,7 +48,8 @@ class OutcomeMapPanel {
     EditStamp stamp;
     std::size_t position = 0;  // right after it struck
     std::string sentence;
-    std::string result = {};  // for its row: what it is, and between which events it works
+    std::string result = {};    // for its row: what it is, and between which events it works
+    std::uint64_t subject = 0;  // the line whose result it changes
   };
   struct TriedCell {
     outcomes::AddedFault fault;

@@ -82,6 +82,8 @@ class ScenarioPanels {
   bool answers(std::string_view words) const;
   // What the tried or found fault does, while the cursor is at that fault; otherwise empty.
   std::string headline() const { return map_->headline(); }
+  // The action that asks Why? about the result that this headline reports; otherwise empty.
+  std::string headline_question() const { return map_->headline_question(); }
 
   // -- For the controller
   void follow_run() { lines_.follow_run(); }

@@ -56,6 +56,7 @@ void OutcomeMapPanel::try_fault(const outcomes::AddedFault& fault, std::size_t c
   added_->sentence = text("If {}, {} ends: {}.", describe(cell.fault, moment, mapped_lines()),
                           excerpt(subject.text),
                           result_of(subject, scenario().witnessed(host_.interpreter())).text);
+  added_->subject = subject.id;
   lines_.select(subject.id);
   host_.scrub(added_->position);
   host_.narrator().narrate_again();
@@ -95,6 +96,8 @@ void OutcomeMapPanel::preview_find(std::size_t index) {
   const outcomes::FindWords& words = outcomes_.finds[index];
   added_->sentence = scene::with_quotes(summary_of(find));
   added_->result = words.window;
+  if (find.harmed_line < mapped_lines().size())
+    added_->subject = mapped_lines()[find.harmed_line].id;
   lines_.follow_run();
   host_.scrub(added_->position);
   host_.narrator().narrate_again();

@@ -64,9 +64,9 @@ async function askWhatIf() {
   await click('why', 'Show the details');
   await click('why', 'What if');
   const sides = await namesIn('compare');
-  assert.match(sides, /^Without the partition.*succeeds/);
+  assert.match(sides, /^Without "partition n3".*succeeds/);
   assert.match(sides, /This run: .*v9.*fails.*; differs/);
-  assert.match(sides, /Without the partition: .*v9.*succeeds; differs/);
+  assert.match(sides, /Without "partition n3": .*v9.*succeeds; differs/);
   await screenshot('what-if');
   const tabs = await page.ask('[...document.querySelectorAll("#panel-compare .things button")].filter((one) => one.item.view_action?.startsWith("why view")).length');
   assert.equal(tabs, 5, 'what happened, the view that is shown, and the three that differ most');

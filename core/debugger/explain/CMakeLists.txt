@@ -6,5 +6,5 @@ orrery_library(explain
     flag_spelling.cc remedy_requests.cc remedy_search.cc remedy_table.cc remedy_trial.cc side_effects.cc symptoms.cc
     handler_history.cc handler_rules_clients.cc handler_rules_elections.cc handler_rules_log.cc program_failure.cc
     function_failure.cc open_reads.cc fault_comparison.cc result_check.cc
-    request_events.cc run_events.cc story.cc
+    changed_replay_lines.cc request_events.cc run_events.cc scenario_edit.cc story.cc
   USES base proto raft external_node mvcc compat server client sim invariants narration trace why result question)

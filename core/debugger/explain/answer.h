@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "explain/counterfactual.h"
+#include "explain/intervention.h"
 #include "explain/question/link.h"
 #include "explain/question/question.h"
 #include "explain/remedy.h"
-#include "explain/scenario_replays.h"
 
 namespace orrery::explain {
 
@@ -74,6 +74,7 @@ struct StoryEvent {
     Repair,
     FaultyLine,
     Elected,
+    Deposed,  // by a higher term
     Sent,
     Stuck,     // a request waits in vain
     Decision,  // of a client
@@ -94,6 +95,7 @@ struct StoryEvent {
   Nanos time = {};
   std::uint32_t member = 0;  // 0 = none
   std::string sentence = {};
+  bool is_bad = false;  // only for a result
 
   friend bool operator==(const StoryEvent&, const StoryEvent&) = default;
 };

@@ -57,7 +57,7 @@ std::string short_list(std::vector<std::string> names) {
 }
 
 std::string name_with_step(const Intervention& one) {
-  return text("{} (step {})", one.name, one.step());
+  return one.line.text.empty() ? text("{} (step {})", one.name, one.step()) : name_of(one);
 }
 
 std::string listed(const std::vector<Intervention>& some) {
@@ -69,7 +69,6 @@ std::string listed(const std::vector<Intervention>& some) {
 }
 
 WhatIfOffer offer_of(const Intervention& one, bool is_about_end) {
-  // A scenario is played again only for a question about its end, and the command must repeat the test.
   const bool plays_lines = is_about_end && !one.line.label.empty();
   return {.step = one.step(),
           .question = one.question,
@@ -434,6 +433,18 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   for (const Intervention& one : cleared) answer.non_causes.push_back({one.step(), one.name});
   // The verdicts on a result already cover its faults.
   const bool has_verdicts = holds_alternative<ResultOutcome>(answer.question.outcome);
+  if (const std::string others = verdict_on_others(findings.comparison);
+      has_verdicts && !others.empty())
+    answer.notes.push_back(others);
+  // An outcome that is about to come counts as the same, but is not quite.
+  for (const ComparedFault& one : findings.comparison.with_role(FaultRole::Irrelevant)) {
+    if (!can_come_late(answer.question.outcome) ||
+        one.without.clause == findings.comparison.control.clause)
+      continue;
+    answer.notes.push_back(text("Without {}, {}.", name_of(one.what), one.without.clause));
+    std::erase_if(cleared,
+                  [&](const Intervention& other) { return other.steps == one.what.steps; });
+  }
   if (!cleared.empty() && !has_verdicts) {
     // If any two of three crashes take the quorum, the third one is as much a cause as those that were named.
     const bool may_be_spare = !findings.comparison.with_role(FaultRole::Substitute).empty();
@@ -473,8 +484,8 @@ void reword_for_result(WhyAnswer& answer, const CauseFindings& findings) {
   const bool is_about_watch = holds_alternative<WatchTopic>(answer.question.topic);
   if (got.kind == Kind::Ok && is_about_watch && !findings.mechanism.empty() &&
       outcome.held_up_by.empty()) {
-    answer.question.text =
-        text("Why did {} receive{}?", outcome.name, got.text.substr(got.text.find(' ')));
+    answer.question.text = text("Why did {} receive{}?", outcome.name,
+                                got.text.substr(got.text.find(' ')) + delay_text(got));
   }
 }
 
@@ -567,7 +578,7 @@ WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFin
   reword_question(answer, findings);
   const auto* asked = get_if<ResultOutcome>(&answer.question.outcome);
   answer.what_if = offers_of(findings.faults.triggers,
-                             asked != nullptr && asked->until == branch_length(timeline));
+                             end_of_question(answer.question) == branch_length(timeline));
   if (findings.faulty) {
     (findings.faulty->flaw.is_rule ? answer.rule : answer.bug) = findings.faulty->flaw.name();
     answer.first_difference = findings.faulty->difference;

@@ -54,10 +54,10 @@ std::string fault_json(const TestedFault& one) {
 }
 
 std::string event_json(const std::optional<StoryEvent>& one) {
-  constexpr std::array kKinds{"fault",        "repair",   "faulty-line", "elected",     "sent",
-                              "stuck",        "decision", "served",      "took-effect", "ended",
-                              "disconnected", "resumed",  "received",    "renewed",     "extended",
-                              "expired",      "acquired", "result"};
+  constexpr std::array kKinds{"fault",    "repair",       "faulty-line", "elected",  "deposed",
+                              "sent",     "stuck",        "decision",    "served",   "took-effect",
+                              "ended",    "disconnected", "resumed",     "received", "renewed",
+                              "extended", "expired",      "acquired",    "result"};
   if (!one) return "null";
   return text(R"({{"kind":"{}","step":{},"time":{},"member":{},"sentence":{}}})",
               kKinds.at(static_cast<std::size_t>(one->kind)), one->step, one->time.value(),

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "explain/narration/narration.h"
 #include "explain/question/world_facts.h"
+#include "explain/scenario_edit.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -74,8 +75,9 @@ std::optional<sim::Action> on_like_message(const sim::World& world, OnMessage ac
 }
 
 // A request that a remedy lets succeed takes longer than its refusal did, so the replay would end in the middle of it.
-bool is_finishing_call(const sim::World& world, Nanos end) {
+bool is_finishing_call(const RemedyChange& remedy, const sim::World& world, Nanos end) {
   constexpr Nanos kMoment = millis(50);
+  if (remedy.row == nullptr) return false;
   const sim::EventQueueKey* first = first_event(world);
   if (first == nullptr || first->due - end > kMoment.value()) return false;
   return static_cast<bool>(last_call(world, [&](const client::Call& call) {
@@ -84,7 +86,7 @@ bool is_finishing_call(const sim::World& world, Nanos end) {
 }
 
 CheckedWorld starting_state(const ReplaySource& source, const RunChange& change) {
-  if (!change.seed) return source.checkpoint_before(change.first_step() - 1).second;
+  if (!change.seed) return source.checkpoint_before(0).second;
   sim::WorldConfig config = source.timeline().config();
   config.seed = *change.seed;
   CheckedWorld out(sim::World(std::move(config)), false);
@@ -107,13 +109,26 @@ ChangedReplay::ChangedReplay(const ReplaySource& source, RunChange change, std::
       change_(std::move(change)),
       end_(end),
       programs_(std::move(programs)),
+      edit_(edit_for(source, change_, end)),
       state_(starting_state(source, change_)),
-      first_changed_(change_.first_step()),
-      next_(source.checkpoint_before(first_changed_ - 1).first + 1),
       is_in_step_(!change_.seed),
       goes_by_clock_(change_.seed.has_value()),
       steps_left_(4 * end +
-                  (world().config().program.empty() ? kMaxExtraSteps : kMaxExtraProgramSteps)) {}
+                  (world().config().program.empty() ? kMaxExtraSteps : kMaxExtraProgramSteps)) {
+  begin_before(edit_ ? source.scenario()->lines()[edit_->begin()->first].steps.begin + 1
+                     : change_.first_step());
+}
+
+void ChangedReplay::begin_before(std::size_t step) {
+  const auto& [start, checkpoint] = source_->checkpoint_before(step - 1);
+  if (!change_.seed) state_ = checkpoint;
+  first_changed_ = step;
+  next_ = start + 1;
+}
+
+BranchOfRun ChangedReplay::branch() const {
+  return lines_ ? branch_of_lines() : BranchOfRun{first_changed_ - 1, actions_};
+}
 
 bool ChangedReplay::has_caught_up() const {
   return next_ > end_ + 1 && !has_commands_to_run();
@@ -129,16 +144,19 @@ bool ChangedReplay::perform(const sim::Action& action) {
     return false;
   }
   --steps_left_;
-  if (keeps_actions_ && next_ >= first_changed_) actions_.push_back(action);
+  if (keeps_actions_ && (lines_ ? has_caught_up() : next_ >= first_changed_))
+    actions_.push_back(action);
   return true;
 }
 
 void ChangedReplay::follow() {
+  if (prepares_lines()) return;
   if (next_ < first_changed_) {
     perform(source_->timeline().action_before(next_));
     ++next_;
     return;
   }
+  if (lines_) return follow_lines();
   if (lets_program_reply()) return;
   if (fixes_done_ < change_.fixed.size() && next_ >= change_.fixed_from) {
     perform(fix_of(change_.fixed[fixes_done_++]));
@@ -152,8 +170,7 @@ void ChangedReplay::follow() {
   if (has_commands_to_run()) return run_commands();
   if (next_ > end_) {
     if (!is_in_step_ && !catches_up(time_of(end_))) return;
-    if (change_.remedy.row != nullptr && is_finishing_call(world(), time_of(end_)))
-      return perform_first_event();
+    if (is_finishing_call(change_.remedy, world(), time_of(end_))) return perform_first_event();
     ++next_;
     return;
   }
@@ -168,7 +185,7 @@ bool ChangedReplay::follow_action(const sim::Action& action) {
 
 bool ChangedReplay::has_commands_to_run() const {
   const RemedyChange& remedy = change_.remedy;
-  if (remedy.row == nullptr || remedy.row->commands == nullptr) return false;
+  if (edit_ || remedy.row == nullptr || remedy.row->commands == nullptr) return false;
   if (inserted_) return !inserted_->has_ended;
   if (!remedy.row->retries || next_ <= remedy.step)
     return !remedy.row->retries && next_ == remedy.step;
@@ -224,10 +241,14 @@ void ChangedReplay::run_commands() {
 }
 
 const client::Call* ChangedReplay::failed_command() const {
-  if (!inserted_ || change_.remedy.row->retries) return nullptr;
+  if (change_.remedy.row == nullptr || change_.remedy.row->retries) return nullptr;
+  std::vector<result::StartedWork> sent;
+  if (lines_) sent = added_work();
+  for (std::size_t i = 0; inserted_ && i < inserted_->sent.size(); ++i)
+    sent.push_back({.client = inserted_->client, .call = inserted_->sent[i]});
   const client::Call* out = nullptr;
-  for (const std::uint64_t number : inserted_->sent) {
-    const client::Call* call = find_call(world(), inserted_->client, number);
+  for (const result::StartedWork& one : sent) {
+    const client::Call* call = find_call(world(), one.client, one.call);
     if (call == nullptr || (out != nullptr && out->line != call->line)) continue;
     out = call->answer && call->answer->error ? call : nullptr;
   }
@@ -346,6 +367,7 @@ bool ChangedReplay::run_on(Nanos until) {
 }
 
 std::uint64_t ChangedReplay::call_number(std::uint32_t client, std::uint64_t recorded) const {
+  if (lines_) return call_number_in_lines(client, recorded);
   const bool is_retried = inserted_ && change_.remedy.row->retries && !inserted_->sent.empty() &&
                           client == inserted_->client &&
                           recorded == source_->object(change_.remedy.step).next_call;
@@ -375,6 +397,11 @@ std::uint64_t ChangedReplay::watch_number(std::uint32_t client, std::uint64_t re
 }
 
 std::optional<result::ClientResult> ChangedReplay::result_of(result::StartedWork recorded) const {
+  if (lines_ && recorded.step != 0) {
+    return counterpart_of(recorded).transform([&](const result::StartedWork& work) {
+      return result::result_of(work, world(), *state_.witness());
+    });
+  }
   const bool is_call = recorded.kind == result::StartedWork::Kind::Call;
   if (recorded.name.empty()) {
     recorded.call = is_call ? call_number(recorded.client, recorded.call)

@@ -1,24 +1,29 @@
-// ChangedReplay repeats a run with some steps left out, with a flaw fixed, or with a remedy. Every test of a cause,
-// What if? and `without` are such replays.
+// ChangedReplay is the experiment behind every answer: the run with some faults or commands left out, with a flaw
+// fixed, or with a remedy. Why?, What if?, `without` and the remedies all read the other run from here.
+//
+// If the change is an edit of the scenario (scenario_edit.h), the replay is the run of the edited lines. A fix, a lab
+// and a student's program have no such lines, and their replay follows the recorded steps instead.
 //
 // After the change, message numbers and due times drift, so a recorded action cannot simply be performed again. Running
 // the default schedule and injecting the faults by the clock would not do either: a crash between two phases of one
-// commit would miss its moment. The replay therefore follows the recorded order. It performs the event of the same
-// channel, lane or timer if that is due at about the same time, and skips the step otherwise. Events that the
-// recording lacks run when they are due. With another seed, and after a remedy's commands, the recorded order means
-// nothing, so the replay does go by the clock.
+// commit would miss its moment. So the replay performs the event of the same channel, lane or timer if that is due at
+// about the same time, and skips the step otherwise. Events that the recording lacks run when they are due. With
+// another seed, and after a remedy's commands, the recorded order means nothing, so the replay does go by the clock.
 //   invariant: without a change, the actions are exactly the recorded ones.
+//   in: changed_replay.cc, changed_replay_lines.cc
 #pragma once
 
 #include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
 #include "explain/remedy_table.h"
 #include "explain/replay_source.h"
+#include "explain/scenario_replays.h"
 #include "sim/external_node_interface.h"
 
 namespace orrery::explain {
@@ -37,13 +42,22 @@ struct RunChange {
   friend auto operator<=>(const RunChange&, const RunChange&) = default;
 };
 
+// A replay as a branch of the recorded run.
+struct BranchOfRun {
+  std::size_t fork = 0;  // the last position that both share
+  std::vector<sim::Action> actions = {};
+};
+
 class ChangedReplay {
  public:
-  // Follows the source up to position `end`. The source must be done, and outlive the replay.
+  // Follows the source up to position `end`, or to the end of the line that has it. The source must be done, and
+  // outlive the replay.
   ChangedReplay(const ReplaySource& source, RunChange change, std::size_t end,
                 sim::ExternalNodeInterface programs);
 
   void keep_actions() { keeps_actions_ = true; }
+  // Lets it take whole lines at once up to this position, if nothing looks at the steps. It then checks no invariant.
+  void skip_until(std::size_t position) { skipped_until_ = position; }
   void forget_results() { state_.forget_results(); }
 
   // Whether it has followed the recording to its end.
@@ -52,24 +66,26 @@ class ChangedReplay {
   std::size_t next_step() const { return next_; }
   // Whether a remedy's commands are running, or a retry is due.
   bool has_commands_to_run() const;
-  // How much time those commands took. The rest of the recording comes that much later.
+  // How much later the rest of the recording comes, because those commands or the edited lines took their time.
   std::int64_t delay() const { return delay_; }
   // The first of them that failed, or null.
   const client::Call* failed_command() const;
-  // It cannot go on: a program does not reply, the members never stop sending, or Orrery has a bug.
   const RunChange& change() const { return change_; }
+  bool plays_lines() const { return lines_ != nullptr; }
+  // Whether the last step that it has followed ends a line. requires: plays_lines()
+  bool is_at_end_of_line() const;
+  // It cannot go on: a program does not reply, the members never stop sending, or Orrery has a bug.
   bool has_failed() const { return has_failed_; }
   // Does a small piece of the work. requires: !has_caught_up() && !has_failed()
   void follow();
-  bool follow_action(const sim::Action& action);
   // Afterwards: performs the default schedule's next action. Returns false if none is due by `until`.
   bool run_on(Nanos until);
   bool perform(const sim::Action& action);
 
   const CheckedWorld& state() const { return state_; }
   const sim::World& world() const { return state_.world(); }
-  // With keep_actions(): those from the change's first step on.
-  const std::vector<sim::Action>& actions() const { return actions_; }
+  // requires: it keeps actions
+  BranchOfRun branch() const;
   // The number that a recorded call or watch has in this replay, or 0 if its command was left out.
   std::uint64_t call_number(std::uint32_t client, std::uint64_t recorded) const;
   std::uint64_t watch_number(std::uint32_t client, std::uint64_t recorded) const;
@@ -92,6 +108,26 @@ class ChangedReplay {
     bool has_ended = false;
   };
 
+  // -- changed_replay_lines.cc
+  std::size_t position() const;
+  // Plays the control first. Returns false once there is nothing left to prepare.
+  bool prepares_lines();
+  // Null if the line is left out.
+  const LineSteps* own_steps(std::size_t line) const;
+  bool has_reached(std::size_t line) const;
+  void take_played_step();
+  void pass_line(std::size_t line);
+  void follow_lines();
+  BranchOfRun branch_of_lines() const;
+  // What the lines that a remedy has added have started.
+  std::vector<result::StartedWork> added_work() const;
+  // Nothing if its line is left out. It has no client if its line could not run.
+  std::optional<result::StartedWork> counterpart_of(const result::StartedWork& recorded) const;
+  std::uint64_t call_number_in_lines(std::uint32_t client, std::uint64_t recorded) const;
+
+  // -- changed_replay.cc
+  void begin_before(std::size_t step);
+  bool follow_action(const sim::Action& action);
   bool lets_program_reply();
   const client::Call* call_to_retry() const;
   void run_commands();
@@ -109,9 +145,15 @@ class ChangedReplay {
   RunChange change_;
   std::size_t end_;
   sim::ExternalNodeInterface programs_;
+  std::optional<ScenarioEdit> edit_;
+  std::shared_ptr<EditedRun>
+      lines_;  // never compared; it only grows, so copies of the replay share it
   CheckedWorld state_;
-  std::size_t first_changed_;
-  std::size_t next_;  // the recorded step to follow
+  std::size_t first_changed_ = 0;
+  std::size_t next_ = 0;  // the recorded step to follow
+  std::size_t skipped_until_ = 0;
+  int acts_ahead_ =
+      0;  // how many more faults and commands of this line it has taken than the run had
   std::size_t fixes_done_ = 0;
   bool has_set_flags_ = false;
   std::int64_t drift_ = 0;  // how much later than in the recording the last matched step ran
@@ -122,7 +164,7 @@ class ChangedReplay {
   std::size_t steps_left_;
   bool has_failed_ = false;
   bool keeps_actions_ = false;
-  std::vector<sim::Action> actions_;
+  std::vector<sim::Action> actions_;  // from the first changed step on, or after the last line
   std::vector<Renumbering> renumberings_;
 };
 

@@ -31,6 +31,9 @@ CheckedWorld::CheckedWorld(sim::World start, bool is_checking) : world_(std::mov
   if (is_checking) checks_.emplace();
 }
 
+CheckedWorld::CheckedWorld(sim::World world, result::RunWitness witness)
+    : world_(std::move(world)), witness_(std::move(witness)) {}
+
 bool CheckedWorld::perform(const sim::Action& action, std::vector<GuardRecord>* conditions) {
   latest_.clear();
   if (witness_) witness_->before_step(world_, action);

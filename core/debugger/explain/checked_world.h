@@ -40,6 +40,8 @@ class CheckedWorld {
  public:
   // Checking needs every step since the beginning. Without it, this is a plain world that notices only panics.
   CheckedWorld(sim::World start, bool is_checking);
+  // A plain world that keeps the results of which the witness has seen the beginning.
+  CheckedWorld(sim::World world, result::RunWitness witness);
 
   // Returns false if the action is not possible. Throws ContractViolation as World does.
   bool perform(const sim::Action& action, std::vector<GuardRecord>* conditions = nullptr);

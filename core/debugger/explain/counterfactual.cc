@@ -15,6 +15,7 @@
 #include "explain/flag_spelling.h"
 #include "explain/intervention.h"
 #include "explain/narration/invariant_text.h"
+#include "explain/scenario_replays.h"
 #include "explain/trace/step_event.h"
 #include "sim/world_lookups.h"
 
@@ -32,8 +33,8 @@ std::size_t count_open_calls(const sim::World& world) {
 }
 
 // The first result that the other run changes, as a clause. What a client sees counts first, and a delay last.
-template <class Replay>
-std::optional<std::string> first_changed_result(const CheckedWorld& recorded, const Replay& other) {
+std::optional<std::string> first_changed_result(const CheckedWorld& recorded,
+                                                const ChangedReplay& other) {
   std::optional<std::string> unseen;  // differs only in its effect, which its client cannot see
   std::optional<std::string> delayed;
   for (const result::StartedWork& work : recorded.witness()->started()) {
@@ -65,13 +66,9 @@ class WhatIfRun {
                 begins_with_new_world(timeline), begins_with_new_world(timeline)),
         trials_(source_, options.programs),
         progress_callback_(options.progress_callback) {
+    source_.use_scenario(options.scenario.get());
     while (!source_.is_done() && goes_on()) source_.advance(kSlice);
     if (is_canceled_) return;
-    if (options.scenario && source_.end() == branch_length(timeline) &&
-        play_lines(*options.scenario, change)) {
-      lines_ = options.scenario;
-      return;
-    }
     trials_.whole_replay(change);
     finish_trial();
     replay_ = trials_.whole_replay(change);
@@ -79,7 +76,7 @@ class WhatIfRun {
 
   Result<const ChangedReplay*> replay() const {
     if (is_canceled_) return fail(Errc::Budget, "the replay was canceled");
-    if (lines_ || !replay_->has_failed()) return replay_;
+    if (!replay_->has_failed()) return replay_;
     return fail(Errc::InvalidState,
                 source_.timeline().config().program.empty()
                     ? "the changed run could not be replayed to its end"
@@ -87,31 +84,23 @@ class WhatIfRun {
   }
 
   // requires: replay() succeeds
-  BranchOfRun other_run(const RunChange& change) const {
-    if (longer_run_) return *longer_run_;
-    if (lines_) return as_other_run(source_.timeline(), lines_->timeline());
-    return {change.first_step() - 1, replay_->actions()};
-  }
+  BranchOfRun other_run() const { return longer_run_ ? *longer_run_ : replay_->branch(); }
 
   // What ends differently, as a clause. requires: replay() succeeds
   std::string changed_outcome(const RunChange& change, const WhyQuestion* question) {
     if (auto clause = answer_to(change, question)) return *std::move(clause);
     const CheckedWorld& recorded = source_.at_end();
-    const std::optional<ChangedReplay> later =
-        lines_ ? std::nullopt : std::optional(with_responses());
+    const ChangedReplay later = replay_->plays_lines() ? *replay_ : with_responses();
     // The harm of a bug can be a mere revision, or an event that comes out of order.
     const auto harm = change.fixed.empty()
                           ? std::nullopt
-                          : first_client_difference(recorded.world(), later->world());
+                          : first_client_difference(recorded.world(), later.world());
     if (harm && harm->client != 0) return harm->there;
     if (recorded.witness() != nullptr) {
-      if (auto clause = lines_ ? first_changed_result(recorded, *lines_)
-                               : first_changed_result(recorded, *later))
-        return *std::move(clause);
+      if (auto clause = first_changed_result(recorded, later)) return *std::move(clause);
     }
-    const CheckedWorld other = lines_ ? state_after(other_run(change)) : replay_->state();
-    if (auto clause = changed_violation(other)) return *std::move(clause);
-    const auto unseen = compare_clusters(recorded.world(), lines_ ? other.world() : later->world());
+    if (auto clause = changed_violation(replay_->state())) return *std::move(clause);
+    const auto unseen = compare_clusters(recorded.world(), later.world());
     return unseen ? unseen->there : "the clients get the same results";
   }
 
@@ -129,25 +118,6 @@ class WhatIfRun {
     return later;
   }
 
-  CheckedWorld state_after(const BranchOfRun& run) const {
-    CheckedWorld out = source_.state_at(run.fork);
-    for (const sim::Action& action : run.actions) out.perform(action);
-    return out;
-  }
-
-  // Returns false unless the lines give the recorded run, and can be played without the fault.
-  bool play_lines(ScenarioReplays& lines, const RunChange& change) {
-    const auto has_line = [&](std::size_t step) { return lines.line_of_fault(step).has_value(); };
-    const auto plays = [&](const std::vector<std::size_t>& omitted) {
-      lines.begin(omitted);
-      while (!lines.is_done() && goes_on())
-        lines.advance({std::bind_front(&WhatIfRun::poll, this)});
-      return !is_canceled_ && !lines.has_failed();
-    };
-    return !change.omitted.empty() && std::ranges::all_of(change.omitted, has_line) && plays({}) &&
-           plays(change.omitted);
-  }
-
   // A caller that has canceled is not asked again, not even from within a line.
   bool poll(std::uint64_t done, std::uint64_t all) {
     is_canceled_ = is_canceled_ || !progress_callback_.lasts(done, all);
@@ -157,7 +127,10 @@ class WhatIfRun {
   bool goes_on() { return poll(0, 0); }
 
   void finish_trial() {
+    ScenarioReplays* scenario = source_.scenario();
+    if (scenario != nullptr) scenario->set_progress({std::bind_front(&WhatIfRun::poll, this)});
     while (trials_.is_pending() && goes_on()) trials_.advance(kSlice);
+    if (scenario != nullptr) scenario->set_progress({});
   }
 
   static std::size_t last_step(const RunChange& change) {
@@ -175,19 +148,13 @@ class WhatIfRun {
     if (auto* outcome = get_if<ResultOutcome>(&asked.outcome)) {
       outcome->until = std::min(outcome->until, source_.end());
       find_result(*outcome, source_);
-      const OutcomeCheck check =
-          lines_ ? check_result(*outcome, lines_->result_of(outcome->work)) : OutcomeCheck();
-      if (is_different(check)) return check.clause;
-      if (lines_ && !may_be_on_its_way(*outcome, change)) return std::nullopt;
       may_go_on = may_be_on_its_way(*outcome, change) && outcome->until == source_.end();
     }
     trials_.set_goal(goal_of(asked));
-    trials_.use_scenario(lines_);
-    // With lines, the first replay only shows that they give the recorded run.
-    for (int replays = 0; replays < 2; ++replays) {
-      trials_.result_of(change);
-      finish_trial();
-    }
+    trials_.control();
+    finish_trial();
+    trials_.result_of(change);
+    finish_trial();
     OutcomeCheck check = trials_.result_of(change);
     if (may_go_on && is_different(check)) longer_run_ = trials_.other_run(change);
     return is_different(check) ? std::optional(std::move(check.clause)) : std::nullopt;
@@ -213,9 +180,8 @@ class WhatIfRun {
   Trials trials_;
   ProgressCallback progress_callback_;
   bool is_canceled_ = false;
-  const ChangedReplay* replay_ = nullptr;   // not state
-  std::shared_ptr<ScenarioReplays> lines_;  // set instead if they were played; never compared
-  std::optional<BranchOfRun> longer_run_;   // up to a result that was on its way at the end
+  const ChangedReplay* replay_ = nullptr;  // not state
+  std::optional<BranchOfRun> longer_run_;  // up to a result that was on its way at the end
 };
 
 Result<void> check_step(const sim::Timeline& timeline, std::size_t step) {
@@ -308,6 +274,7 @@ Result<Counterfactual> replay_remedy(const sim::Timeline& timeline, const Remedy
   ChangedReplay replay = **whole;
   while (tested != nullptr && replay.run_on(tested->seen_at)) {
   }
+  BranchOfRun other = replay.branch();
   const std::string setting = tested != nullptr
                                   ? tested->setting
                                   : setting_text(remedy, release_of_member(replay.world(), 1));
@@ -319,8 +286,8 @@ Result<Counterfactual> replay_remedy(const sim::Timeline& timeline, const Remedy
                                     : text("{}, {}.", start, run.changed_outcome(change, nullptr)),
       .command = remedy.command(),
       .branch = text("with-{}", remedy.row->name),
-      .fork = remedy.step - 1,
-      .actions = replay.actions()};
+      .fork = other.fork,
+      .actions = std::move(other.actions)};
 }
 
 sim::World world_at_tip(sim::Timeline timeline) {
@@ -338,7 +305,7 @@ Counterfactual counterfactual_of_fix(const RunChange& fix, const ChangedReplay& 
           .command = text("without {} --fix={} --to-end", fix.fixed_from, names_of(fix.fixed)),
           .branch = text("fixed-{}", fix.fixed_from),
           .fork = fix.fixed_from - 1,
-          .actions = replay.actions()};
+          .actions = replay.branch().actions};
 }
 
 Counterfactual counterfactual_without(const Intervention& left_out, BranchOfRun run,
@@ -356,12 +323,8 @@ Counterfactual counterfactual_without(const Intervention& left_out, BranchOfRun 
 Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_t step,
                                        const WhyQuestion* question, const WhatIfOptions& options) {
   if (const auto valid = check_step(timeline, step); !valid) return fail(valid.error());
-  // The replay must be the one that tested the question, and only a result is tested by the scenario's lines.
-  WhatIfOptions settings = options;
-  if (question != nullptr && !holds_alternative<ResultOutcome>(question->outcome))
-    settings.scenario.reset();
   const std::vector<Intervention> all =
-      interventions_of(timeline, branch_length(timeline), settings.scenario.get());
+      interventions_of(timeline, branch_length(timeline), options.scenario.get());
   const auto left_out =
       std::ranges::find_if(all, [&](const auto& one) { return one.has_step(step); });
   if (left_out == all.end()) {
@@ -375,12 +338,11 @@ Result<Counterfactual> what_if_without(const sim::Timeline& timeline, std::size_
                              timeline.action_before(step))));
   }
   const RunChange change{.omitted = left_out->steps};
-  if (!left_out->is_fault) settings.scenario.reset();
-  WhatIfRun run(timeline, change, settings);
+  WhatIfRun run(timeline, change, options);
   const std::string outcome = run.replay() ? run.changed_outcome(change, question) : "";
   const auto replay = run.replay();
   if (!replay) return fail(replay.error());
-  Counterfactual out = counterfactual_without(*left_out, run.other_run(change), outcome);
+  Counterfactual out = counterfactual_without(*left_out, run.other_run(), outcome);
   out.command = text("without {} --to-end", step);
   out.branch = text("without-{}", step);
   return out;

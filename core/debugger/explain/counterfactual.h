@@ -11,9 +11,9 @@
 
 #include "base/progress_callback.h"
 #include "base/result.h"
+#include "explain/intervention.h"
 #include "explain/question/question.h"
 #include "explain/remedy.h"
-#include "explain/scenario_replays.h"
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 

@@ -35,14 +35,6 @@ std::string fault_list(const std::vector<ComparedFault>& some, std::string_view 
   for (std::size_t i = 0; i < std::min(some.size(), kMaxNamed); ++i) {
     if (i > 0) out += i + 1 == some.size() ? text(" {} ", last) : ", ";
     out += name_of(some[i].what);
-    // Two faults can have the same text.
-    const auto is_alike = [&](const ComparedFault& other) {
-      return name_of(other.what) == name_of(some[i].what);
-    };
-    if (std::ranges::count_if(some, is_alike) == 1) continue;
-    const Intervention& what = some[i].what;
-    out += what.line.label.empty() ? text(" at step {}", what.step())
-                                   : text(" in line {}", what.line.label);
   }
   if (some.size() <= kMaxNamed) return out;
   return text("{} {} {}", out, last, count_text(some.size() - kMaxNamed, "other fault"));
@@ -93,10 +85,6 @@ FaultComparison compare_faults(Trials& trials, const std::vector<Intervention>& 
   return out;
 }
 
-std::string name_of(const Intervention& fault) {
-  return fault.line.text.empty() ? fault.name : text("`{}`", short_line(fault.line.text));
-}
-
 std::string verdict_on_causes(const FaultComparison& comparison) {
   const std::vector<ComparedFault> causes = comparison.causes();
   const bool are_two = causes.size() == 2;
@@ -123,13 +111,6 @@ std::vector<std::string> further_verdicts(const FaultComparison& comparison) {
     out.push_back(text("It also took one of {}: without all of them, {}.", fault_list(spare, "or"),
                        comparison.without_substitutes.clause));
   }
-  // A fault that is not needed by itself can still be enough for the result once another one is gone.
-  if (const auto others = comparison.with_role(FaultRole::Irrelevant); !others.empty()) {
-    const bool is_same_without_all = others.size() == comparison.faults.size() &&
-                                     comparison.without_all && is_same(*comparison.without_all);
-    out.push_back(text("The result is the same without {}{}.", fault_list(others, "or"),
-                       is_same_without_all ? ", and without any fault at all" : ""));
-  }
   // One fault can decide how a request fails, while another would make it fail anyway.
   const auto is_still_bad = [](const ComparedFault& one) { return one.without.result.is_bad(); };
   if (!needed.empty() && std::ranges::all_of(needed, is_still_bad) && comparison.without_all &&
@@ -140,16 +121,24 @@ std::vector<std::string> further_verdicts(const FaultComparison& comparison) {
   return out;
 }
 
+// A fault that is not needed by itself can still be enough for the result once another one is gone.
+std::string verdict_on_others(const FaultComparison& comparison) {
+  const auto others = comparison.with_role(FaultRole::Irrelevant);
+  if (others.empty()) return {};
+  const bool is_same_without_all = others.size() == comparison.faults.size() &&
+                                   comparison.without_all && is_same(*comparison.without_all);
+  return text("The result is the same without {}{}.", fault_list(others, "or"),
+              is_same_without_all ? ", and without any fault at all" : "");
+}
+
 TriggerFindings as_triggers(const FaultComparison& comparison) {
   TriggerFindings out;
   for (const ComparedFault& one : comparison.faults) {
-    if (one.role == FaultRole::Needed) {
-      out.triggers.push_back(
-          {one.what, text("Without {}, {}.", one.what.name, one.without.clause)});
-    }
+    if (one.role == FaultRole::Needed) out.triggers.push_back({one.what, test_of(one)});
     if (one.role == FaultRole::Substitute) {
       out.triggers.push_back(
-          {one.what, text("Other faults can take its place. Without all of them, {}.",
+          {one.what, text("Without {} together, {}.",
+                          fault_list(comparison.with_role(FaultRole::Substitute), "and"),
                           comparison.without_substitutes.clause)});
     }
     if (one.role == FaultRole::Irrelevant) out.non_causes.push_back(one.what);

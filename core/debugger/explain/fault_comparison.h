@@ -25,6 +25,7 @@ struct FaultComparison {
   std::vector<ComparedFault> faults = {};
   std::optional<OutcomeCheck> without_all = {};  // set if there are several faults
   OutcomeCheck without_substitutes = {};
+  OutcomeCheck control = {};
 
   std::vector<ComparedFault> with_role(FaultRole role) const;
   // The faults that are needed, or else those that can stand in for each other.
@@ -35,12 +36,12 @@ struct FaultComparison {
 FaultComparison compare_faults(Trials& trials, const std::vector<Intervention>& faults);
 RunChange change_without(const std::vector<ComparedFault>& faults);
 
-// "`crash n2 for 2s`", or "the crash of n2" if no line has injected it.
-std::string name_of(const Intervention& fault);
 // One sentence with what the replays showed about the causes. requires: there are some
 std::string verdict_on_causes(const FaultComparison& comparison);
 // What that sentence leaves out, in further sentences.
 std::vector<std::string> further_verdicts(const FaultComparison& comparison);
+// The faults that made no difference to a result, as a sentence. Empty if there are none.
+std::string verdict_on_others(const FaultComparison& comparison);
 // The same findings, for the links of an answer.
 TriggerFindings as_triggers(const FaultComparison& comparison);
 

@@ -1,6 +1,7 @@
 #include "explain/intervention.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -11,6 +12,7 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/narration.h"
 #include "explain/narration/plain_names.h"
+#include "explain/scenario_replays.h"
 #include "explain/trace/backward_search.h"
 #include "sim/armed_crash.h"
 #include "sim/branches.h"
@@ -96,6 +98,15 @@ FaultWording cut_wording(const sim::Cut& cut, std::size_t count) {
   return {"the cut link " + link, question, text("the link {} was cut", link)};
 }
 
+FaultWording link_wording(const sim::SetLink& set, std::size_t count) {
+  if (count > 1) {
+    return wording_by_name(text("the {} degraded links", count),
+                           text("{} links were degraded", count));
+  }
+  const std::string link = link_text(set.from, set.to);
+  return wording_by_name("the degraded link " + link, text("the link {} was degraded", link));
+}
+
 FaultWording clock_wording(const sim::SetClock& clock) {
   const char* pace = clock.pace < sim::kRightPace ? "slow" : "fast";
   return {text("the {} clock of n{}", pace, clock.member),
@@ -135,11 +146,7 @@ FaultWording fault_wording(const sim::Action& first, std::size_t count) {
                                        text("What if {} had not been paused?", name),
                                        text("c{} paused {}", a.client, name)};
                  },
-                 [](const sim::SetLink& a) {
-                   const std::string link = link_text(a.from, a.to);
-                   return wording_by_name("the degraded link " + link,
-                                          text("the link {} was degraded", link));
-                 },
+                 [&](const sim::SetLink& a) { return link_wording(a, count); },
                  [](const sim::MemberFault& a) { return member_fault_wording(a); },
                  [](const sim::Install& a) {
                    return wording_by_name(text("the replaced disk of n{}", a.member),
@@ -186,6 +193,7 @@ void join_arming(const sim::Timeline& timeline, const sim::Crash& crash,
   });
   if (arming == all.end()) return;
   all.back().steps.insert(all.back().steps.begin(), arming->steps.back());
+  if (all.back().line.label.empty()) all.back().line = arming->line;
   all.erase(arming);
 }
 
@@ -223,6 +231,45 @@ bool repairs(const sim::Action& repair, const sim::Action& fault) {
   const bool is_lasting =
       holds_alternative<sim::SetLink>(fault) || holds_alternative<sim::MemberFault>(fault);
   return is_lasting && sim::repair_of(fault) == repair;
+}
+
+// The line that has injected the fault of this step. A request such as `compact --crash=n1` is more than its fault.
+const ReplayedLine* line_of_fault(const sim::Timeline& timeline, const ScenarioReplays* lines,
+                                  std::size_t step) {
+  const auto index = lines == nullptr ? std::nullopt : lines->line_of(step);
+  if (!index) return nullptr;
+  const ReplayedLine& line = lines->lines()[*index];
+  const bool is_fault =
+      line.is_fault || is_injected_fault(timeline.action_before(line.acts.begin + 1));
+  return is_fault ? &line : nullptr;
+}
+
+void add_fault_step(const sim::Timeline& timeline, std::size_t step, const ReplayedLine* line,
+                    std::vector<Intervention>& all) {
+  const LineOfFault row = line != nullptr ? line->row : LineOfFault();
+  if (!all.empty() && all.back().line == row &&
+      (line != nullptr || continues_fault(timeline, all.back(), step))) {
+    all.back().steps.push_back(step);
+    return;
+  }
+  all.push_back({.is_fault = true, .steps = {step}, .line = row});
+  const sim::Action action = timeline.action_before(step);
+  if (const auto* crash = get_if<sim::Crash>(&action)) join_arming(timeline, *crash, all);
+}
+
+// A line can also have its twin after the last intervention.
+void tell_twins_apart(std::vector<Intervention>& all, const ScenarioReplays* lines) {
+  std::map<std::string, std::size_t> counts;
+  for (const ReplayedLine& line :
+       lines != nullptr ? lines->lines() : std::span<const ReplayedLine>())
+    ++counts[line.row.text];
+  for (const Intervention& one : all)
+    counts[one.name] += one.is_fault && one.line.text.empty() ? 1U : 0U;
+  for (Intervention& one : all) {
+    if (!one.is_fault || counts[one.line.text.empty() ? one.name : one.line.text] < 2) continue;
+    one.place = one.line.text.empty() ? text(" at step {}", one.step())
+                                      : text(" in line {}", one.line.label);
+  }
 }
 
 }  // namespace
@@ -266,30 +313,40 @@ bool is_injected_fault(const sim::Action& action) {
          holds_alternative<sim::Install>(action);
 }
 
+bool is_intervention(const sim::Action& action) {
+  return is_injected_fault(action) || is_command_action(action);
+}
+
+std::string name_of(const Intervention& one) {
+  if (one.line.text.empty()) return one.name + one.place;
+  return text("`{}`{}", one.line.words.empty() ? short_line(one.line.text) : one.line.words,
+              one.place);
+}
+
 std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::size_t position,
                                            const ScenarioReplays* lines) {
   std::vector<Intervention> out;
   for (std::size_t step = 1; step <= position; ++step) {
     const sim::Action action = timeline.action_before(step);
-    if (holds_alternative<sim::Deliver>(action) || holds_alternative<sim::RunLane>(action))
-      continue;
-    const bool is_fault = is_injected_fault(action);
-    if (is_fault && !out.empty() && continues_fault(timeline, out.back(), step) &&
-        (lines == nullptr || lines->line_of_fault(step) == lines->line_of_fault(step - 1))) {
-      out.back().steps.push_back(step);
-    } else if (is_fault || is_command_action(action)) {
-      out.push_back({.is_fault = is_fault, .steps = {step}});
-      if (const auto* crash = get_if<sim::Crash>(&action)) join_arming(timeline, *crash, out);
+    if (!narration::is_act_of_people(action)) continue;
+    if (is_injected_fault(action)) {
+      add_fault_step(timeline, step, line_of_fault(timeline, lines, step), out);
+    } else if (is_command_action(action)) {
+      out.push_back({.steps = {step}});
     }
   }
   for (Intervention& one : out) {
     const sim::Action first = timeline.action_before(one.steps.front());
-    FaultWording wording = one.is_fault ? fault_wording(first, one.steps.size())
+    const auto alike = std::ranges::count_if(one.steps, [&](std::size_t step) {
+      return timeline.action_before(step).index() == first.index();
+    });
+    FaultWording wording = one.is_fault ? fault_wording(first, static_cast<std::size_t>(alike))
                                         : wording_by_name(command_name(first));
     one.name = std::move(wording.name);
     one.question = std::move(wording.question);
     one.clause = std::move(wording.clause);
   }
+  tell_twins_apart(out, lines);
   return out;
 }
 

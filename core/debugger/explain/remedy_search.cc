@@ -77,13 +77,16 @@ RemedySearch::RemedySearch(const ReplaySource& known, const WhyQuestion& questio
   const bool is_whole = known.checkpoint_before(0).second.world().steps() == 0;
   const bool is_enough = known.end() == end && known.at_end().witness() != nullptr;
   source_ = is_enough ? &known : &own_source_.emplace(run, end, false, is_whole);
+  if (own_source_) own_source_->use_scenario(known.scenario());
 }
 
 std::size_t RemedySearch::advance(std::size_t steps) {
   if (source_ == nullptr) return 0;
   std::size_t done = own_source_ ? own_source_->advance(steps) : 0;
   if (source_->is_done() && !std::exchange(is_planned_, true)) plan();
-  for (; done < steps && is_planned_ && !is_done(); ++done) {
+  const std::size_t before = source_->steps_played();
+  const auto played = [&] { return source_->steps_played() - before; };
+  for (; done + played() < steps && is_planned_ && !is_done(); ++done) {
     if (side_effects_) {
       if (auto worse = side_effects_->advance()) take_of_whole_run(*std::move(worse));
     } else if (purpose_ == Purpose::SeedControl || purpose_ == Purpose::SeedRemedy) {
@@ -93,12 +96,12 @@ std::size_t RemedySearch::advance(std::size_t steps) {
       take(*std::move(result));
     }
   }
-  return done;
+  return done + played();
 }
 
 void RemedySearch::plan() {
   const sim::Timeline& run = source_->timeline();
-  for (Intervention& one : interventions_of(run, source_->end())) {
+  for (Intervention& one : interventions_of(run, source_->end(), source_->scenario())) {
     if (one.steps.front() <= goal_.until) {
       if (one.is_fault) goal_.faults.push_back(std::move(one));
     } else if (!renews_lease(run.action_before(one.steps.front()))) {

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "compat/safety_rule_table.h"
 #include "explain/narration/narration.h"
+#include "explain/scenario_replays.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
 
@@ -147,6 +148,10 @@ ReplaySource::ReplaySource(sim::Timeline timeline, std::size_t end, bool is_chec
   timings_.push_back({.due = walker_.world().now(), .time = walker_.world().now()});
   leaderships_.push_back(leadership_in(walker_.world()));
   walker_.record_bugs(recorder_.get());
+}
+
+std::size_t ReplaySource::steps_played() const {
+  return scenario_ == nullptr ? 0 : scenario_->steps_played();
 }
 
 std::size_t ReplaySource::advance(std::size_t steps) {

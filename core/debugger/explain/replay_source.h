@@ -16,6 +16,8 @@
 
 namespace orrery::explain {
 
+class ScenarioReplays;
+
 // A bug that is on, or a safety rule that is off.
 struct Flaw {
   bool is_rule = false;
@@ -79,6 +81,12 @@ class ReplaySource {
   // Walks the current branch up to `end`. The checks and the results need a branch that begins with a new world.
   ReplaySource(sim::Timeline timeline, std::size_t end, bool is_checking, bool keeps_results);
 
+  // The run's lines, or null. Replays play them where they can. They must outlive this object.
+  void use_scenario(ScenarioReplays* scenario) { scenario_ = scenario; }
+  ScenarioReplays* scenario() const { return scenario_; }
+  // By all replays of those lines. A line is played in one piece, which is work too.
+  std::size_t steps_played() const;
+
   bool is_done() const { return timings_.size() > end_; }
   // Walks at most this many steps, and returns how many.
   std::size_t advance(std::size_t steps);
@@ -109,6 +117,7 @@ class ReplaySource {
 
   sim::Timeline timeline_;
   std::size_t end_;
+  ScenarioReplays* scenario_ = nullptr;              // not state
   std::unique_ptr<switches::BugRecorder> recorder_;  // the walker points to it
   CheckedWorld walker_;
   std::vector<StepTiming> timings_;  // by position

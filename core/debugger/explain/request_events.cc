@@ -172,8 +172,10 @@ void EventRecorder::observe_call(const Followed& one, const TracedRequest& reque
           text("c{} sends {} to n{}.", request.client, one.name, attempt.member));
     }
     if (attempt.effect_step == step_ && !request.is_program) {
+      // The member that happens to apply another request first is not the one that serves the subject.
       add(one, Kind::TookEffect, 0, acting_member_,
-          text("{} is committed, and n{} applies it.", one.name, acting_member_));
+          one.is_subject ? text("{} is committed, and n{} applies it.", one.name, acting_member_)
+                         : text("{} is committed and takes effect.", one.name));
     }
     if (!attempt.milestones.empty() && attempt.milestones.back().step == step_)
       observe_milestone(one, attempt.milestones.back());

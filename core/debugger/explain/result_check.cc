@@ -52,6 +52,9 @@ std::string command_of(const result::StartedWork& work, const sim::World& world)
 }
 
 bool may_be_on_its_way(const ResultOutcome& outcome, const RunChange& change) {
+  const bool is_control =
+      change.omitted.empty() && change.fixed.empty() && change.remedy.row == nullptr;
+  if (is_control) return !outcome.held_up_by.empty();
   return std::ranges::find_first_of(change.omitted, outcome.held_up_by) != change.omitted.end();
 }
 
@@ -63,15 +66,27 @@ std::optional<OutcomeCheck> ResultWait::advance(ChangedReplay& replay,
     replay.follow();
     return std::nullopt;
   }
-  if (began_ && replay.run_on(next_look_)) return std::nullopt;
+  // Events must not overtake the rest of a line.
+  if (began_ && replay.plays_lines() && !replay.has_caught_up()) {
+    if (replay.world().now() < next_look_) {
+      replay.follow();
+      return std::nullopt;
+    }
+  } else if (began_ && replay.run_on(next_look_)) {
+    return std::nullopt;
+  }
   OutcomeCheck check = check_result(outcome, replay.result_of(outcome.work));
   // A remedy gets a moment too, because the run may end right after the request was sent.
   const bool is_remedied = replay.change().remedy.step != 0 &&
                            outcome.result.kind == result::ClientResult::Kind::Waiting;
-  const bool looks_again = !began_ && (is_remedied || may_be_on_its_way(outcome, replay.change()));
-  if (check.kind != OutcomeCheck::Kind::Different && !looks_again) return check;
+  const bool looks_again = is_remedied || may_be_on_its_way(outcome, replay.change());
+  if (!began_) first_check_ = check;
+  const bool is_different = check.kind == OutcomeCheck::Kind::Different;
+  if (!began_ && is_different && replay.plays_lines() && replay.is_at_end_of_line()) return check;
+  if (!is_different && !looks_again && !began_) return check;
   const bool waits = check.result.kind == result::ClientResult::Kind::Waiting;
-  if (began_ && (!waits || next_look_ - *began_ >= kLongestCall.value())) return check;
+  if (began_ && (!waits || !is_different || next_look_ - *began_ >= kLongestCall.value()))
+    return check;
   if (!began_) began_ = next_look_ = replay.world().now();
   next_look_ = next_look_ + kMoment.value();
   return std::nullopt;

@@ -24,14 +24,17 @@ std::string command_of(const result::StartedWork& work, const sim::World& world)
 // Whether a replay with the same result must go on for a moment, because the change has cleared the way.
 bool may_be_on_its_way(const ResultOutcome& outcome, const RunChange& change);
 
-// A ChangedReplay stops at the time at which the recording does, which can be just short of a response or an event.
-// ResultWait lets it go on for a moment, or for as long as a call that was answered in the run still waits.
+// A replay stops where the run does, which can be just short of a response or an event. ResultWait lets it go on for a
+// moment, or for as long as a call that was answered in the run still waits. Edited lines wait by themselves.
 class ResultWait {
  public:
   // Does a small piece of the work, and returns the check once it is known.
   std::optional<OutcomeCheck> advance(ChangedReplay& replay, const ResultOutcome& outcome);
+  // Before it went on.
+  const OutcomeCheck& first_check() const { return first_check_; }
 
  private:
+  OutcomeCheck first_check_;
   std::optional<Nanos> began_;
   Nanos next_look_;
 };

@@ -91,6 +91,7 @@ std::size_t EventRecorder::advance(std::size_t steps) {
     log_.observe(scene, step_);
     acting_member_ = scene.member;
     if (narration::is_act_of_people(action)) observe_fault(scene);
+    observe_deposal(scene);
     observe_leader();
     observe_requests(scene);
     for (std::size_t i = 0; !leases_.empty() && i < log_.leases().size(); ++i) {
@@ -133,6 +134,23 @@ void EventRecorder::observe_leader() {
   const Term term = world_.member(leader).running().raft.term();
   if (std::exchange(term_, std::max(term_, term)) < term)
     add(Kind::Elected, 0, leader, leader, text("n{} becomes the leader.", leader));
+}
+
+// The newest leader hears of a higher term. A leader that has been replaced learns only what the story has told.
+void EventRecorder::observe_deposal(const Scene& scene) {
+  if (!scene.runs() || !scene.was->raft.is_leader() || scene.was->raft.term() != term_ ||
+      scene.is->raft.term() <= term_)
+    return;
+  const Term term = scene.is->raft.term();
+  for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
+    const server::VolatileState* other = sim::find_running(scene.before, no);
+    if (other == nullptr || other->raft.term() < term) continue;
+    add(Kind::Deposed, 0, scene.member, scene.member,
+        text("The leader n{} steps down, because n{} has the higher term {}.", scene.member, no,
+             other->raft.term().value()))
+        .clause = text("n{}'s higher term had deposed the leader n{}", no, scene.member);
+    return;
+  }
 }
 
 // Leases are told apart by the order of their grants.

@@ -55,6 +55,7 @@ class EventRecorder {
   // Walks at most this many steps, and returns how many.
   std::size_t advance(std::size_t steps);
   const RunEvents& events() const { return events_; }
+  std::size_t fork() const { return fork_; }
   std::size_t step() const { return step_; }
   Nanos now() const { return world_.now(); }
 
@@ -77,6 +78,7 @@ class EventRecorder {
                    std::string sentence);
   void observe_fault(const Scene& scene);
   void observe_leader();
+  void observe_deposal(const Scene& scene);
   void observe_lease(const trace::LeaseHistory& lease, Digest thing);
   Digest thing_of(LeaseId lease) const;
   std::string lease_name(LeaseId lease) const;

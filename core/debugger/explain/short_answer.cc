@@ -151,8 +151,13 @@ std::string answer_about_result(const WhyAnswer& untested, const CauseFindings& 
   if (const auto* key = get_if<KeyTopic>(&untested.question.topic);
       key != nullptr && !mechanism.empty())
     mechanism.insert(0, narration::shown_key(Blob(key->key)) + " was deleted with its lease. ");
-  return text("{} {}", mechanism.empty() ? first_sentence_of(direct) : std::string_view(mechanism),
-              verdict_on_causes(findings.comparison));
+  // A fault can also help. What keeps the result good is then all that there is to explain.
+  const bool is_good =
+      get<ResultOutcome>(untested.question.outcome).result.kind == result::ClientResult::Kind::Ok;
+  if (mechanism.empty()) mechanism = is_good ? std::string_view(direct) : first_sentence_of(direct);
+  const std::string& consequence = untested.question.found.consequence;
+  if (!mechanism.ends_with(consequence)) mechanism += " " + consequence;
+  return text("{} {}", mechanism, verdict_on_causes(findings.comparison));
 }
 
 // The untested answer describes the mechanism. It stands, unless the replays cleared every fault that it blames.
@@ -177,7 +182,7 @@ std::string answer_about_thing(const WhyAnswer& untested, const CauseFindings& f
   if (is_confirmed) return mechanism;
   if (!triggers.empty()) return text("{} {}", mechanism, verdict_on_causes(findings.comparison));
   return is_refuted
-             ? text("{} The outcome is the same without {}.", untested.sentence, cleared->name)
+             ? text("{} The outcome is the same without {}.", untested.sentence, name_of(*cleared))
              : mechanism;
 }
 

@@ -61,7 +61,9 @@ SideEffectTrial::SideEffectTrial(const ReplaySource& source, const RemedyChange&
     : source_(&source),
       question_(std::move(question)),
       symptoms_(symptoms),
-      replay_(source, {.remedy = change}, source.end(), {}) {}
+      replay_(source, {.remedy = change}, source.end(), {}) {
+  if (source.at_end().witness() != nullptr) replay_.skip_until(source.end());
+}
 
 std::optional<std::vector<std::string>> SideEffectTrial::advance() {
   constexpr Nanos kLongestCall = seconds(20);

@@ -89,6 +89,13 @@ bool sums_up(const result::ClientResult& got, const RunEvents& events, const Sto
       events, [&](const StoryRecord& one) { return one.is(EventKind::Received) && &one != event; });
 }
 
+// Null if the work is no watch.
+const client::Watch* watch_of(const result::StartedWork& work, const sim::World& world) {
+  const client::Client& owner = *sim::find_client(world, work.client);
+  if (work.kind != StartedKind::Watch) return nullptr;
+  return work.name.empty() ? owner.watches().find(work.call) : owner.find_watch(work.name);
+}
+
 class StoryTeller {
  public:
   StoryTeller(sim::Timeline& timeline, const StorySetting& setting, const EventRecorder& here,
@@ -115,9 +122,16 @@ class StoryTeller {
         detailed_clause(setting.outcome, got_, here_, clause_of(setting.outcome, got_));
     result_.here = ending(last, here, clause);
     if (sums_up(got_, here_, last)) result_.here->sentence = text("The result so far: {}.", clause);
-    result_.there = ending(
-        event_of_result(there_, setting.other.result), there,
-        detailed_clause(setting.outcome, setting.other.result, there_, setting.other.clause));
+    // What happened before the two runs part cannot be what sets them apart.
+    const StoryRecord* theirs = event_of_result(there_, setting.other.result);
+    const bool is_old = theirs != nullptr && theirs->told.step <= there.fork();
+    const std::string other =
+        detailed_clause(setting.outcome, setting.other.result, there_, setting.other.clause);
+    result_.there = ending(is_old ? nullptr : theirs, there, other);
+    if (is_old) result_.there->sentence = text("The result so far: {}.", other);
+    result_.here->is_bad =
+        got_.is_bad() || (!setting.other.result.is_bad() && !is_worse(got_, setting.other.result));
+    result_.there->is_bad = setting.other.result.is_bad() || !result_.here->is_bad;
     std::erase_if(here_,
                   [&](const StoryRecord& one) { return one.told.step > result_.here->step; });
   }
@@ -132,6 +146,7 @@ class StoryTeller {
     // From here on, the order is that of importance, and the first rows that fit are kept.
     add(turn_);
     add(hitch);
+    add(deposal_before(hitch));
     add(last_of(thread, [](const StoryRecord& one) {
       return one.is(EventKind::Decision) && one.is_setback;
     }));
@@ -291,13 +306,33 @@ class StoryTeller {
     return got_.kind == GotKind::Canceled && wire_text(Errc::Compacted).ends_with(got_.error);
   }
 
-  // A fault can also help, by moving the leadership out of another fault's way.
-  std::string mechanism_of_luck() const {
-    const StoryRecord* elected = last_of(here_, unshared(EventKind::Elected));
-    const StoryRecord* failure = failure_avoided();
-    if (elected == nullptr || failure == nullptr || got_.is_bad()) return {};
-    return text("In this run n{} became the leader, and only in the other run {}.",
-                elected->told.member, failure->clause);
+  // What took away the last leader, if the hitch's member had none.
+  const StoryRecord* deposal_before(const StoryRecord* hitch) const {
+    if (hitch == nullptr) return nullptr;
+    const StoryRecord* last = last_of(here_, [&](const StoryRecord& one) {
+      return one.told.step < hitch->told.step &&
+             (one.is(EventKind::Deposed) || one.is(EventKind::Elected));
+    });
+    return last != nullptr && last->is(EventKind::Deposed) ? last : nullptr;
+  }
+
+  // The end of the opening about a canceled watch. `setback` is what held the watch up.
+  std::string compaction_clause(const StoryRecord* setback) const {
+    const sim::World last = timeline_.world_at(setting_.outcome.until);
+    const client::Watch* watch = watch_of(got_.work, last);
+    if (!is_compacted() || setback == nullptr || watch == nullptr) return {};
+    const std::int64_t revision = watch->responses.back().compact_revision;
+    const sim::World then = timeline_.world_at(setback->told.step);
+    const server::VolatileState* memory = sim::find_furthest(then);
+    if (memory == nullptr) return ", and revisions that it still needed were compacted";
+    return memory->store.compact_revision() >= revision
+               ? ", and an earlier compaction had removed revisions that it still needed"
+               : ", and a compaction then removed revisions that it still needed";
+  }
+
+  bool is_late_watch() const {
+    return got_.work.kind == StartedKind::Watch && got_.latency >= result::kNotableDelay &&
+           got_.content == setting_.other.result.content;
   }
 
   std::string what_happened() const {
@@ -311,6 +346,8 @@ class StoryTeller {
     if (got_.kind == GotKind::Canceled) return name + " was canceled";
     if (got_.work.kind == StartedKind::Call && got_.latency >= result::kNotableDelay)
       return text("{} took {}", name, narration::time_text(got_.latency));
+    if (is_late_watch())
+      return text("{} got an event {} late", name, narration::time_text(got_.latency));
     return got_.work.kind == StartedKind::Watch &&
                    first_of(there_, unshared(EventKind::Received)) != nullptr
                ? name + " lacks an event"
@@ -328,7 +365,11 @@ class StoryTeller {
     const StoryRecord* decision = last_of(thread, [](const StoryRecord& one) {
       return one.is(EventKind::Decision) && !one.clause.empty();
     });
-    if (decision != nullptr && (cause.empty() || decision->is_setback))
+    // A late event has waited for its client to give up on that member.
+    const bool ends_wait = decision != nullptr && hitch != nullptr && is_late_watch() &&
+                           decision->is_move && decision->told.step > hitch->told.step;
+    if (const StoryRecord* deposal = deposal_before(hitch)) cause += ", after " + deposal->clause;
+    if (decision != nullptr && (cause.empty() || decision->is_setback || ends_wait))
       cause += (cause.empty() ? "" : ", and ") + decision->clause;
     return cause;
   }
@@ -355,17 +396,16 @@ class StoryTeller {
                setting_.outcome.name, lost->clause, resumed->clause));
     }
     // A program survives a broken connection, so only the direct answer can say what ended it.
-    if (hitch == nullptr && got_.work.kind == StartedKind::Program) return mechanism_of_luck();
+    if (hitch == nullptr && got_.work.kind == StartedKind::Program) return {};
     // A watch that has resumed lacks nothing merely because it was disconnected.
     if (hitch == nullptr && lost != nullptr) {
       const bool is_back = resumed != nullptr && resumed->told.step > lost->told.step;
       cause = is_back && !is_compacted() ? "" : lost->clause;
     }
     const std::string happened = what_happened();
-    if (cause.empty() || happened.empty()) return mechanism_of_luck();
-    return sentence_about_subject(text(
-        "{}, because {}{}", happened, cause,
-        is_compacted() ? ", and a compaction then removed revisions that it still needed" : ""));
+    if (cause.empty() || happened.empty()) return {};
+    return sentence_about_subject(text("{}, because {}{}", happened, cause,
+                                       compaction_clause(hitch != nullptr ? hitch : lost)));
   }
 
   // -- the rows
@@ -429,9 +469,10 @@ class StoryTeller {
     if (is_result || std::ranges::any_of(rows_, is_it)) return;
     StoryEvent told = event->told;
     if (!event->blockers.empty() && !keep_only_causes(*event, told.sentence)) return;
-    rows_.push_back({.here = std::move(told),
-                     .there = event->is_shared ? twin_of(*event) : counterpart_of(*event),
-                     .is_shared = event->is_shared});
+    const auto there = event->is_shared ? twin_of(*event) : counterpart_of(*event);
+    // The same wait can have other reasons in the other run.
+    const bool is_shared = event->is_shared && there->sentence == event->told.sentence;
+    rows_.push_back({.here = std::move(told), .there = there, .is_shared = is_shared});
   }
 
   // A move for which there is no room goes into the row of the wait that it led to.
@@ -613,8 +654,7 @@ std::vector<trace::KeyRange> keys_read_by(const result::StartedWork& work,
     return holds_alternative<rpc::PutRequest>(call->request) ? std::vector<trace::KeyRange>()
                                                              : trace::keys_in(call->request);
   }
-  const client::Watch* watch =
-      work.name.empty() ? owner.watches().find(work.call) : owner.find_watch(work.name);
+  const client::Watch* watch = watch_of(work, world);
   if (watch == nullptr) return {};
   return {{watch->request.key, watch->request.range_end}};
 }

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "explain/narration/invariant_text.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "explain/recovery.h"
 #include "sim/invariants/external_node_invariants.h"
 
@@ -24,50 +25,31 @@ OutcomeCheck same_outcome() {
   return {.kind = OutcomeCheck::Kind::Same, .clause = {}};
 }
 
-std::size_t end_of_trial(const WhyQuestion& question) {
-  const auto* outcome = get_if<ResultOutcome>(&question.outcome);
-  return outcome != nullptr ? outcome->until : question.position;
-}
-
-// Lets a run whose lines have ended go on, until the result that was on its way has come. Adds the steps to `run`.
-OutcomeCheck await_result(const ReplaySource& source, const ResultOutcome& outcome,
-                          const result::StartedWork& work, BranchOfRun& run) {
-  constexpr Nanos kMoment = millis(100);
-  constexpr Nanos kLongestCall = seconds(20);
-  CheckedWorld state = source.state_at(run.fork);
-  for (const sim::Action& action : run.actions) state.perform(action);
-  const Nanos began = state.world().now();
-  for (Nanos until = began + kMoment.value();; until = until + kMoment.value()) {
-    for (const sim::EventQueueKey* next = first_event(state.world());
-         next != nullptr && next->due <= until; next = first_event(state.world())) {
-      run.actions.push_back(sim::action_of(state.world(), next->subject));
-      if (!state.perform(run.actions.back())) return unknown_outcome();
-    }
-    const result::ClientResult now = result::result_of(work, state.world(), *state.witness());
-    if (now.kind != result::ClientResult::Kind::Waiting || until - began >= kLongestCall.value())
-      return check_result(outcome, now);
-  }
+// The end of a lease or a key lasts, and a fault may only have moved it. Any other outcome may be over by then.
+std::size_t moment_of_reading(const WhyQuestion& question) {
+  const bool lasts =
+      holds_alternative<ResultOutcome>(question.outcome) || can_come_late(question.outcome);
+  return lasts ? end_of_question(question) : question.position;
 }
 
 }  // namespace
 
-BranchOfRun as_other_run(const sim::Timeline& recorded, const sim::Timeline& other) {
-  BranchOfRun out;
-  const std::size_t length = branch_length(other);
-  while (out.fork < std::min(length, branch_length(recorded)) &&
-         recorded.action_before(out.fork + 1) == other.action_before(out.fork + 1))
-    ++out.fork;
-  for (std::size_t step = out.fork + 1; step <= length; ++step)
-    out.actions.push_back(other.action_before(step));
-  return out;
+std::size_t end_of_question(const WhyQuestion& question) {
+  const auto* outcome = get_if<ResultOutcome>(&question.outcome);
+  return outcome != nullptr ? outcome->until : std::max(question.position, question.until);
 }
 
 Trial::Trial(const ReplaySource& source, RunChange change, TrialGoal goal,
              sim::ExternalNodeInterface programs)
-    : replay_(source, std::move(change), end_of_trial(goal.question), std::move(programs)),
+    : replay_(source, std::move(change), std::min(end_of_question(goal.question), source.end()),
+              std::move(programs)),
       goal_(std::move(goal)),
-      question_time_(source.timing(goal_.question.position).time) {
-  if (holds_alternative<ResultOutcome>(goal_.question.outcome)) replay_.keep_actions();
+      moment_(std::min(moment_of_reading(goal_.question), source.end())),
+      question_time_(source.timing(moment_).time) {
+  const WhyOutcome& outcome = goal_.question.outcome;
+  if (holds_alternative<ResultOutcome>(outcome)) replay_.keep_actions();
+  if (!holds_alternative<ViolationOutcome>(outcome) && !can_come_late(outcome))
+    replay_.skip_until(moment_);
 }
 
 std::optional<OutcomeCheck> Trial::advance() {
@@ -77,25 +59,13 @@ std::optional<OutcomeCheck> Trial::advance() {
   }
   if (replay_.has_failed()) return unknown_outcome();
   if (const auto* outcome = get_if<ResultOutcome>(&goal_.question.outcome))
-    return wait_.advance(replay_, *outcome);
-  const Nanos grace = goal_.question.grace;
-  if (grace < Nanos(0) && replay_.world().now() >= question_time_ + grace.value())
-    return check_in_replay(goal_.question, replay_);
-  if (can_come_late(goal_.question.outcome)) watch_for_onset();
+    return look_for_result(*outcome);
+  if (!is_violation) return look_for_outcome();
   if (!replay_.has_caught_up()) {
     replay_.follow();
     return std::nullopt;
   }
-  std::optional<OutcomeCheck> result;
-  if (!is_violation) {
-    result = look_for_outcome();
-    if (result) result->since = last_without_.value_or(Nanos(0));
-  } else if (goal_.is_of_state) {
-    result = look_for_state_violation();
-  } else {
-    result = look_for_step_violation();
-  }
-  ++steps_after_;
+  const auto result = goal_.is_of_state ? look_for_state_violation() : look_for_step_violation();
   return replay_.has_failed() ? unknown_outcome() : result;
 }
 
@@ -104,7 +74,9 @@ void Trial::watch_for_onset() {
   const Nanos now = replay_.world().now();
   if (now < next_look_) return;
   next_look_ = now + kTimeBetweenLooks.value();
-  if (is_different(check_in_replay(goal_.question, replay_))) last_without_ = now;
+  if (!is_different(check_in_replay(goal_.question, replay_))) return;
+  last_without_ = now;
+  delay_then_ = replay_.delay();
 }
 
 bool can_come_late(const WhyOutcome& outcome) {
@@ -117,8 +89,12 @@ OutcomeCheck Trial::no_violation() const {
   return {.kind = OutcomeCheck::Kind::Different, .clause = narration::invariant_kept(name)};
 }
 
+Nanos Trial::end_of_wait(Nanos length) const {
+  return question_time_ + replay_.delay() + length.value();
+}
+
 std::optional<OutcomeCheck> Trial::look_for_step_violation() {
-  if (replay_.run_on(question_time_ + kViolationGrace.value())) return std::nullopt;
+  if (replay_.run_on(end_of_wait(kViolationGrace))) return std::nullopt;
   // No step checks the history of a program's clients.
   const bool is_about_history = invariant_in(goal_.question.topic) == "LinearizableReads" &&
                                 !replay_.world().config().program.empty();
@@ -136,7 +112,7 @@ std::optional<OutcomeCheck> Trial::look_for_state_violation() {
                                                                       : no_violation();
   }
   const std::int64_t wait = kTimeToSettle.value() * (is_repaired_ ? 3 : 1);
-  if (replay_.run_on(question_time_ + wait)) return std::nullopt;
+  if (replay_.run_on(end_of_wait(Nanos(wait)))) return std::nullopt;
   if (std::exchange(is_repaired_, true)) return unknown_outcome();
   for (const sim::Action& repair : all_repairs(replay_.world())) replay_.perform(repair);
   return std::nullopt;
@@ -156,34 +132,105 @@ OutcomeCheck check_in_replay(WhyQuestion question, const ChangedReplay& replay) 
   return check_outcome(question, replay.world());
 }
 
-std::optional<OutcomeCheck> Trial::look_for_outcome() {
-  // The replay can be a few steps short of where the run was asked about, so it always gets a moment.
+// A call that waits ends somehow in the end. That is the change's doing only if the run itself goes on differently.
+std::optional<OutcomeCheck> Trial::look_for_result(const ResultOutcome& outcome) {
+  const std::optional<OutcomeCheck> check = wait_.advance(replay_, outcome);
+  const bool comes_anyway = check && goal_.later && is_same(wait_.first_check()) &&
+                            compare(*goal_.later, check->result) == result::ResultChange::Same;
+  return comes_anyway ? wait_.first_check() : check;
+}
+
+// Takes one step of the rest of the run, or after it. Returns false if it is too late for that.
+bool Trial::goes_on_until(Nanos time) {
+  if (replay_.has_caught_up()) return replay_.run_on(time);
+  if (replay_.world().now() >= time) return false;
+  replay_.follow();
+  return true;
+}
+
+// Returns the check once the replay has lost the outcome, or its time for that is up.
+std::optional<OutcomeCheck> Trial::read_outcome() {
+  // The replay can be a few steps short of where the run was asked about, so it gets a moment.
   constexpr Nanos kLeastGrace = millis(2);
-  if (steps_after_ % kStepsBetweenChecks == kStepsBetweenChecks - 1) {
-    if (OutcomeCheck check = check_in_replay(goal_.question, replay_); is_different(check))
-      return check;
-  }
-  if (replay_.run_on(question_time_ + std::max(goal_.question.grace, kLeastGrace).value())) {
+  // A line that waited in the run may be over sooner here, but a timer takes as long as it did.
+  const bool is_early = replay_.next_step() <= moment_ ||
+                        (!replay_.has_caught_up() && replay_.world().now() < question_time_);
+  if (is_early) {
+    if (can_come_late(goal_.question.outcome)) watch_for_onset();
+    replay_.follow();
     return std::nullopt;
   }
-  return check_in_replay(goal_.question, replay_);
+  if (!last_chance_)
+    last_chance_ = replay_.world().now() + std::max(goal_.question.grace, kLeastGrace).value();
+  const bool is_over = goal_.is_strict || !goes_on_until(*last_chance_);
+  if (!is_over && ++steps_after_ % kStepsBetweenChecks != 0) return std::nullopt;
+  OutcomeCheck check = check_in_replay(goal_.question, replay_);
+  if (!is_over && !is_different(check)) return std::nullopt;
+  check.since = last_without_.value_or(Nanos(0));
+  check.delay = delay_then_;
+  return check;
+}
+
+// A clause that is not also true at the end of the other run says when it was.
+std::optional<OutcomeCheck> Trial::look_for_outcome() {
+  if (!at_end_ && replay_.has_caught_up()) at_end_ = check_in_replay(goal_.question, replay_);
+  if (!found_) {
+    std::optional<OutcomeCheck> check = read_outcome();
+    if (!check || !is_different(*check)) return check;
+    found_ = std::move(check);
+    found_at_ = replay_.world().now();
+  } else if (!at_end_) {
+    replay_.follow();
+  }
+  if (!at_end_) return std::nullopt;
+  if (at_end_->clause != found_->clause)
+    found_->clause += text(" (as of {})", narration::time_text(found_at_));
+  return found_;
 }
 
 void Trials::set_goal(TrialGoal goal) {
   goal.question.found = {};
-  if (goal.question != goal_.question) results_.clear();
+  if (goal.question == goal_.question) return;
+  results_.clear();
+  control_.reset();
   goal_ = std::move(goal);
+  const auto* outcome = get_if<ResultOutcome>(&goal_.question.outcome);
+  // The result was read from the recorded steps in the same way, so only a wait after them needs a control.
+  if (holds_alternative<ViolationOutcome>(goal_.question.outcome) ||
+      (outcome != nullptr && outcome->held_up_by.empty()))
+    control_ = same_outcome();
+}
+
+OutcomeCheck Trials::control() {
+  if (control_) return *control_;
+  // It starts as late as it can, unless it has to see when the outcome began.
+  const std::size_t first =
+      can_come_late(goal_.question.outcome) ? 1 : moment_of_reading(goal_.question);
+  if (!is_pending()) {
+    pending_ = {.remedy = {.step = std::min(first, source_->end())}};
+    trial_.emplace(*source_, pending_, goal_, programs_);
+  }
+  return unknown_outcome();
+}
+
+void Trials::take_control(OutcomeCheck check) {
+  if (holds_alternative<ResultOutcome>(goal_.question.outcome)) {
+    goal_.later = check.result;
+    control_ = same_outcome();
+  } else if (is_same(check) || std::exchange(goal_.is_strict, true)) {
+    control_ = std::move(check);
+  } else {
+    control();
+  }
 }
 
 OutcomeCheck Trials::result_of(const RunChange& change) {
-  if (change.omitted.empty() && change.fixed.empty() && change != unchanged_run())
-    return same_outcome();
+  if (!is_same(control())) return unknown_outcome();
+  if (change.omitted.empty() && change.fixed.empty()) return *control_;
   if (const auto known = results_.find(change); known != results_.end()) return known->second;
   if (!is_pending() && steps_ < limit_) {
     pending_ = change;
-    plays_lines_ = can_play_lines(change);
-    if (plays_lines_) scenario_->begin(has_control_ ? change.omitted : std::vector<std::size_t>());
-    if (!plays_lines_) trial_.emplace(*source_, change, goal_, programs_);
+    trial_.emplace(*source_, change, goal_, programs_);
   }
   return unknown_outcome();
 }
@@ -197,57 +244,25 @@ const ChangedReplay* Trials::whole_replay(const RunChange& change) {
   return nullptr;
 }
 
-bool Trials::can_play_lines(const RunChange& change) const {
-  const auto* outcome = get_if<ResultOutcome>(&goal_.question.outcome);
-  return scenario_ && outcome != nullptr && outcome->work.step != 0 &&
-         outcome->until == branch_length(source_->timeline()) &&
-         change == RunChange{.omitted = change.omitted} &&
-         std::ranges::all_of(change.omitted, [&](std::size_t step) {
-           return scenario_->line_of_fault(step).has_value();
-         });
-}
-
-std::size_t Trials::advance(std::size_t steps, const ProgressCallback& progress_callback) {
-  std::size_t done = 0;
-  while (done < steps && plays_lines_) {
-    done += scenario_->advance(progress_callback);
-    if (scenario_->is_done()) take_played_lines();
-    if (!progress_callback.lasts(0, 0)) done = steps;
-  }
-  for (; done < steps && is_pending(); ++done) advance_once();
-  steps_ += done;
-  return done;
-}
-
-void Trials::take_played_lines() {
-  plays_lines_ = false;
-  ++count_;
-  const auto& outcome = get<ResultOutcome>(goal_.question.outcome);
-  OutcomeCheck check = scenario_->has_failed()
-                           ? unknown_outcome()
-                           : check_result(outcome, scenario_->result_of(outcome.work));
-  if (!std::exchange(has_control_, true)) {
-    if (!is_same(check)) scenario_.reset();
-    return;
-  }
-  const bool goes_on = is_same(check) && may_be_on_its_way(outcome, pending_);
-  if (goes_on || is_different(check)) {
-    BranchOfRun run = as_other_run(source_->timeline(), scenario_->timeline());
-    if (goes_on) check = await_result(*source_, outcome, check.result.work, run);
-    if (is_different(check)) other_runs_[pending_] = std::move(run);
-  }
-  results_.emplace(pending_, check);
+std::size_t Trials::advance(std::size_t steps) {
+  const std::size_t played = source_->steps_played();
+  std::size_t calls = 0;
+  const auto done = [&] { return calls + source_->steps_played() - played; };
+  for (; done() < steps && is_pending(); ++calls) advance_once();
+  steps_ += done();
+  return done();
 }
 
 void Trials::advance_once() {
   if (trial_) {
     auto result = trial_->advance();
     if (!result) return;
-    if (is_different(*result))
-      other_runs_[pending_] = {pending_.first_step() - 1, trial_->replay().actions()};
-    results_.emplace(pending_, *std::move(result));
+    if (is_different(*result) && holds_alternative<ResultOutcome>(goal_.question.outcome))
+      other_runs_[pending_] = trial_->replay().branch();
     trial_.reset();
     ++count_;
+    if (!control_) return take_control(*std::move(result));
+    results_.emplace(pending_, *std::move(result));
   } else if (unfinished_ && (unfinished_->has_caught_up() || unfinished_->has_failed())) {
     wholes_.emplace(pending_, *std::move(unfinished_));
     unfinished_.reset();

@@ -13,6 +13,7 @@
 #include "explain/narration/invariant_text.h"
 #include "explain/question/world_facts.h"
 #include "explain/remedy_search.h"
+#include "explain/scenario_replays.h"
 #include "explain/step_link.h"
 #include "explain/story.h"
 #include "explain/visible_effect.h"
@@ -111,10 +112,10 @@ struct WhyJob::Work {
         answer(untested_chain(timeline, std::move(question))) {}
 
   void begin();
-  void advance(std::size_t steps, const ProgressCallback& progress_callback);
-  std::size_t advance_stage(std::size_t steps, const ProgressCallback& progress_callback);
+  void advance(std::size_t steps);
+  std::size_t advance_stage(std::size_t steps);
   ResultOutcome* result_in_question() { return get_if<ResultOutcome>(&answer.question.outcome); }
-  std::size_t end_of_question();
+  bool fails_control();
   void complete(ResultOutcome& outcome);
   void list_interventions();
   // Each stage is tried again whenever a trial has ended, and keeps its results once it leaves no trial pending.
@@ -161,34 +162,29 @@ void WhyJob::Work::begin() {
   stage = JobStage::Done;
 }
 
-std::size_t WhyJob::Work::end_of_question() {
-  return result_in_question() != nullptr ? result_in_question()->until : answer.question.position;
-}
-
-void WhyJob::Work::advance(std::size_t steps, const ProgressCallback& progress_callback) {
+void WhyJob::Work::advance(std::size_t steps) {
   if (!source) {
     const bool has_flaws = options.finds_faulty_line && !flaws_of(timeline).empty();
     // The harm of a flaw can come after the step in question.
-    source.emplace(timeline, has_flaws ? branch_length(timeline) : end_of_question(),
+    source.emplace(timeline, has_flaws ? branch_length(timeline) : end_of_question(answer.question),
                    is_about_violation(answer.question), result_in_question() != nullptr);
     trials = std::make_unique<Trials>(*source, options.programs);
-    trials->use_scenario(options.scenario);
+    source->use_scenario(options.scenario.get());
   }
   while (steps > 0 && stage != JobStage::Done) {
-    const std::size_t done = advance_stage(steps, progress_callback);
+    const std::size_t done = advance_stage(steps);
     steps -= std::min(done, steps);
     steps_in_stage += done;
     if (source->is_done() && !trials->is_pending()) try_stage();
   }
 }
 
-std::size_t WhyJob::Work::advance_stage(std::size_t steps,
-                                        const ProgressCallback& progress_callback) {
-  if (stage == JobStage::Walk) return source->advance(steps);
+std::size_t WhyJob::Work::advance_stage(std::size_t steps) {
+  if (!source->is_done()) return source->advance(steps);
   if (const auto next = std::ranges::find(recorders, false, &EventRecorder::is_done);
       next != recorders.end())
     return next->advance(steps);
-  return remedies ? remedies->advance(steps) : trials->advance(steps, progress_callback);
+  return remedies ? remedies->advance(steps) : trials->advance(steps);
 }
 
 void WhyJob::Work::try_stage() {
@@ -196,6 +192,7 @@ void WhyJob::Work::try_stage() {
     case JobStage::Walk:
       if (ResultOutcome* outcome = result_in_question()) complete(*outcome);
       trials->set_goal(goal_of(answer.question));
+      if (fails_control()) return;
       break;
     case JobStage::Fix: find_fix(); break;
     case JobStage::Spread:
@@ -216,6 +213,16 @@ void WhyJob::Work::try_stage() {
     case JobStage::Done: return;
   }
   if (!trials->is_pending()) enter(static_cast<JobStage>(static_cast<int>(stage) + 1));
+}
+
+bool WhyJob::Work::fails_control() {
+  if (is_same(trials->control()) || trials->is_pending()) return false;
+  answer.notes.emplace_back(
+      "The causes were not tested, because even a replay without a change does not show this "
+      "outcome.");
+  answer.is_complete = true;
+  stage = JobStage::Done;
+  return true;
 }
 
 void WhyJob::Work::enter(JobStage next) {
@@ -262,24 +269,11 @@ void WhyJob::Work::complete(ResultOutcome& outcome) {
 }
 
 void WhyJob::Work::list_interventions() {
-  const bool is_of_result = result_in_question() != nullptr;
-  const ScenarioReplays* lines = is_of_result ? options.scenario.get() : nullptr;
-  // The lines are played again only for a question about the end, and only then can each be left out by itself.
-  const std::vector<Intervention> all = interventions_of(
-      timeline, is_of_result ? end_of_question() : trials->goal().question.position,
-      end_of_question() == branch_length(timeline) ? lines : nullptr);
-  for (Intervention& one : with_series_merged(timeline, all, suspects())) {
-    if (one.is_fault && lines != nullptr &&
-        lines->line_of_fault(one.steps.front()) == lines->line_of_fault(one.step()))
-      one.line = lines->line_of_fault(one.step()).value_or(LineOfFault());
-    // A line is left out as a whole.
-    if (one.is_fault && !faults.empty() && !one.line.label.empty() &&
-        one.line == faults.back().line) {
-      faults.back().steps.insert(faults.back().steps.end(), one.steps.begin(), one.steps.end());
-    } else {
-      (one.is_fault ? faults : commands).push_back(std::move(one));
-    }
-  }
+  const std::size_t end = result_in_question() != nullptr ? end_of_question(answer.question)
+                                                          : trials->goal().question.position;
+  const std::vector<Intervention> all = interventions_of(timeline, end, options.scenario.get());
+  for (Intervention& one : with_series_merged(timeline, all, suspects()))
+    (one.is_fault ? faults : commands).push_back(std::move(one));
 }
 
 std::vector<std::size_t> WhyJob::Work::suspects() const {
@@ -407,6 +401,7 @@ void WhyJob::Work::test_faults() {
   for (ComparedFault& one : findings.comparison.faults) {
     if (one.role == FaultRole::Irrelevant) time_fault(one);
   }
+  findings.comparison.control = trials->control();
   findings.faults = as_triggers(findings.comparison);
 }
 
@@ -416,14 +411,17 @@ void WhyJob::Work::time_fault(ComparedFault& fault) {
   constexpr Nanos kLeastShift = seconds(1);
   const WhyQuestion& question = answer.question;
   OutcomeCheck& check = fault.without;
-  if (holds_alternative<LeaseAliveOutcome>(question.outcome) &&
-      check.clause != check_outcome(question, timeline.world_at(question.position)).clause)
+  const OutcomeCheck control = trials->control();
+  if (holds_alternative<LeaseAliveOutcome>(question.outcome) && check.clause != control.clause)
     fault.role = FaultRole::Needed;
   if (!can_come_late(question.outcome) || check.since == Nanos(0)) return;
-  const Nanos recorded = trials->result_of(unchanged_run()).since;
-  const std::int64_t shift = recorded - check.since;
-  if (recorded == Nanos(0) || std::abs(shift) < kLeastShift.value()) return;
+  const std::int64_t shift = control.since - check.since;
+  // A fault that holds up an earlier line delays everything after it, which says nothing about this outcome.
+  if (control.since == Nanos(0) || std::abs(shift) < kLeastShift.value() ||
+      std::abs(shift + check.delay) < kLeastShift.value())
+    return;
   fault.role = FaultRole::Needed;
+  if (check.clause != control.clause) return;  // it has yet to come
   check.clause +=
       text(" about {} s {}", (std::abs(shift) + millis(500).value()) / seconds(1).value(),
            shift > 0 ? "earlier" : "later");
@@ -515,7 +513,10 @@ WhyJob& WhyJob::operator=(WhyJob&& other) noexcept = default;
 WhyJob::~WhyJob() = default;
 
 void WhyJob::advance(std::size_t steps, const ProgressCallback& progress_callback) {
-  if (!is_done()) work_->advance(steps, progress_callback);
+  ScenarioReplays* scenario = work_->options.scenario.get();
+  if (scenario != nullptr) scenario->set_progress(progress_callback);
+  if (!is_done()) work_->advance(steps);
+  if (scenario != nullptr) scenario->set_progress({});
 }
 
 bool WhyJob::is_done() const {

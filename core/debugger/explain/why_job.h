@@ -14,8 +14,8 @@
 #include "base/result.h"
 #include "base/violation.h"
 #include "explain/answer.h"
+#include "explain/intervention.h"
 #include "explain/question/question.h"
-#include "explain/scenario_replays.h"
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
@@ -36,7 +36,7 @@ struct WhyOptions {
   sim::ExternalNodeInterface programs = {};
   bool finds_faulty_line = true;  // a lab leaves that to the student
   bool tries_remedies = true;     // and that too
-  // The run's lines, if it has any. A job uses them up.
+  // The run's lines, if it has any. Only one job at a time may use them.
   std::shared_ptr<ScenarioReplays> scenario = {};  // never compared
 };
 

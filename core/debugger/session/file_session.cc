@@ -290,14 +290,18 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   const bool is_new_run = holds_alternative<script::Cluster>(command.body);
   program_gate_->begin_command(capabilities_,
                                is_new_run ? "" : interpreter_.world().config().program);
-  interpreter_.set_scenario_source([this] {
-    return scenario::replays_of(scenario(), interpreter_, interpreter_.progress_callback());
+  std::shared_ptr<explain::ScenarioReplays> replays;  // never compared
+  interpreter_.set_scenario_source([&] {
+    replays = scenario::replays_of(scenario(), interpreter_, interpreter_.progress_callback());
+    return replays;
   });
   scenario::PlayedCommand played =
       scenario::play_command(interpreter_, command, std::move(line), written);
   interpreter_.set_scenario_source({});
   program_gate_->end_command();
   scenario().record(interpreter_, played);
+  if (replays && interpreter_.timeline().branch() != played.branch)
+    scenario::keep_replayed_lines(*replays, scenario(), interpreter_);
   script::Outcome outcome = std::move(played.outcome);
   const std::vector<script::Piece> own = outcome.pieces;
   const auto done = holds_alternative<script::AskScenario>(outcome.demand)

@@ -264,6 +264,20 @@ void word_watches(ComparedRow& row, const ComparedRun& own, const ComparedRun& o
   row.other.result_step = explain::step_of(seen, other.timeline, other.timeline.position());
 }
 
+// A row tells of a call's result, so it belongs below the faults that struck while the call was under way.
+void put_results_below_faults(std::vector<ComparedRow>& rows) {
+  for (auto row = rows.end(); row != rows.begin();) {
+    --row;
+    if (row->own.call == 0 || !row->differs()) continue;
+    auto below = row + 1;
+    for (auto later = below; later != rows.end() && later->own.step <= row->own.result_step;
+         ++later) {
+      if (later->own.kind == RunEvent::Kind::Fault) below = later + 1;
+    }
+    std::rotate(row, row + 1, below);
+  }
+}
+
 // One missing write shifts the revision of every later response, so only the first such row says so, and only if no
 // result differs.
 void word_first_revision(std::vector<ComparedRow>& rows, const ComparedRun& own,
@@ -293,6 +307,7 @@ std::vector<ComparedRow> compare_runs(const ComparedRun& own, const ComparedRun&
     if (are_watches && row.own.key == row.other.key) word_watches(row, own, other);
   }
   word_first_revision(rows, own, other);
+  put_results_below_faults(rows);
   if (const auto end = explain::compare_clusters(own.timeline.world(), other.timeline.world())) {
     const auto at_end = [](const ComparedRun& run, const std::string& clause) {
       const std::size_t step = run.timeline.position();

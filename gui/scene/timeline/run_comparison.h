@@ -1,6 +1,7 @@
 // Aligns what happened in two runs: their commands with the results, their faults, and outcomes such as elections.
 // It compares the runs and not their pictures, so what is marked does not depend on what a panel has room for.
-//   invariant: every event of either run is in exactly one row, and those of the first run keep their order.
+//   invariant: every event of either run is in exactly one row. Those of the first run keep their order, except that
+//     a call with another result comes after the faults that preceded this result.
 #pragma once
 
 #include <cstddef>

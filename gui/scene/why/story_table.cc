@@ -18,16 +18,21 @@ constexpr double kStoryGap = 16;
 // In a narrower panel, the other run's event goes below this run's.
 constexpr double kLeastTableWidth = 480;
 
+// A fault can also help, so the good result can be this run's.
+Color color_of_result(const explain::StoryEvent& result) {
+  return result.is_bad ? Color::Bad : Color::Good;
+}
+
 Color color_of(const explain::StoryRow& row) {
   if (row.is_shared) return Color::Muted;
-  const bool is_bad = row.link.role == explain::LinkRole::Trigger ||
-                      row.link.role == explain::LinkRole::FaultyLine ||
-                      row.here->kind == StoryKind::Result;
+  const bool is_bad =
+      row.link.role == explain::LinkRole::Trigger || row.link.role == explain::LinkRole::FaultyLine;
+  if (row.here->kind == StoryKind::Result) return color_of_result(*row.here);
   return is_bad ? Color::Bad : Color::Text;
 }
 
 Color color_of_other(const explain::StoryRow& row, bool is_table) {
-  if ((row.here ? row.here : row.there)->kind == StoryKind::Result) return Color::Good;
+  if (row.there->kind == StoryKind::Result) return color_of_result(*row.there);
   return is_table ? Color::Text : Color::Muted;
 }
 

@@ -71,7 +71,7 @@ class Causes(unittest.TestCase):
         self.assertEqual(story["rows"][-1]["there"]["sentence"], "w1 receives nothing.")
         self.assertIn('"v"', after(scenario, story["command"], 'print n3.value("k")'))
 
-    def test_a_question_in_the_past_is_compared_by_leaving_out_the_actions(self):
+    def test_a_question_in_the_past_is_compared_up_to_there(self):
         scenario = f"{SETTLED}; partition n1 for 8s; put a 1 --endpoints=n1; mark failed; run 1s; jump failed"
         reply = answer(scenario, "request")
         self.assertEqual(roles(reply), {"partition n1 for 8s": "needed"})
@@ -87,9 +87,9 @@ class Causes(unittest.TestCase):
         self.assertEqual(roles(reply), {"partition n1": "needed", "partition n2": "irrelevant"})
         self.assertIn("partition n2", after(scenario, reply["stories"][0]["command"], "scenario"))
 
-    def test_two_partitions_in_a_row_are_not_named_after_one_line(self):
+    def test_two_partitions_in_a_row_are_two_faults_in_the_past_too(self):
         scenario = "cluster 5; settle; partition n1; partition n2; put a 1 --endpoints=n1; mark failed; run 1s; jump failed"
-        self.assertIn("Without the partition,", answer(scenario, "request")["answer"])
+        self.assertIn("Without `partition n1`,", answer(scenario, "request")["answer"])
 
     def test_substitutes_are_found_beside_a_needed_fault(self):
         reply = answer(f"{SETTLED}; crash n1; partition n2; freeze n2; put a 1 --endpoints=n3", "request")
@@ -100,6 +100,82 @@ class Causes(unittest.TestCase):
         reply = answer(f"{LOST_LEASE}; partition c1 for 9s; run 12s", "key k")
         self.assertRegex(reply["answer"], "^k was deleted with its lease.*could not reach n1")
         self.assertEqual(roles(reply), {"partition c1 for 9s": "needed"})
+
+
+class Experiments(unittest.TestCase):
+    def test_a_lease_in_its_last_half_second_blames_neither_a_bug_nor_a_read(self):
+        reply = answer("cluster 3 --preset v3.4.23; settle; lease grant 4; get x; crash leader; run 6s", "L1")
+        self.assertEqual(reply["bug"], "")
+        tests = [link["test"] for link in reply["links"] if link["tested"]]
+        self.assertEqual(tests, ["Without `crash leader`, the lease has ended."])
+
+    def test_a_line_that_degrades_four_links_is_one_fault(self):
+        reply = answer("cluster 3 --as v3.4.23; settle; link n1 loss 90; run 30s", "leader")
+        self.assertIn("Without `link n1 loss 90`, n3 stays the leader.", [link["test"] for link in reply["links"]])
+
+    def test_two_pauses_of_one_watch_are_told_apart(self):
+        scenario = f"{SETTLED}; watch a; pause w1; resume w1; pause w1; put a 1; run 1s"
+        reply = answer(scenario, "w1")
+        self.assertEqual([(one["line"], one["role"]) for one in reply["faults"]], [("4", "irrelevant"), ("6", "needed")])
+        self.assertIn("Without `pause w1` in line 6,", reply["answer"])
+
+    def test_a_clause_that_is_not_true_at_the_end_has_a_time(self):
+        scenario = f"{SETTLED}; partition n3 for 4s; run 6s; crash n1; crash n2; crash n3; restart n1; restart n2; run 5s"
+        tests = " ".join(link["test"] for link in answer(scenario, "election 3")["links"])
+        self.assertRegex(tests, r"Without `partition n3 for 4s`, n3 stays the leader \(as of [\d.]+ s\)")
+
+    def test_a_long_delay_is_part_of_the_result_of_a_watch(self):
+        scenario = f"{SETTLED}; watch k --endpoints=n2,n1,n3 --client c2; freeze n2; put k v; run 20s"
+        reply = answer(scenario, "w1")
+        self.assertRegex(reply["result"], r"^receives PUT k after 1\d")
+        self.assertRegex(reply["answer"], "ping.*Without `freeze n2`, w1 receives PUT k without delay")
+
+    def test_a_remedy_changes_only_its_own_line(self):
+        scenario = f"{SETTLED}; lease grant 5; put s up --lease=L1; crash n1 for 2s; run 8s; get s"
+        listing = after(scenario, answer(scenario, "request")["remedies"][0]["command"], "scenario")
+        lines = [row.split("  ")[0] for row in re.findall(r"^ +\d+  (.*)", listing, re.MULTILINE)]
+        self.assertEqual(lines, scenario.replace("grant 5", "grant 15").split("; "))
+
+    def test_a_timed_fault_still_ends_on_the_other_branch(self):
+        scenario = f"{SETTLED}; crash n2 for 3s; crash n1 for 1s; run 100ms"
+        step = after(SETTLED, "print steps + 2").strip()
+        self.assertEqual(after(scenario, f"without {step}", "run 4s", "print n2.status").split()[-1].strip('"'), "up")
+
+
+class Events(unittest.TestCase):
+    WATCH = "cluster 3 --as v3.4.23; settle; put k 1; watch k --endpoints=n1,n2,n3; repeat 5 put other %"
+
+    def test_the_new_leader_expires_a_lease_and_not_the_paused_one(self):
+        scenario = f"{SETTLED}; lease grant 5; freeze n3 for 20s; run 12s"
+        leader = after(scenario, "print leader").strip('"\n')
+        self.assertIn(f"the leader {leader} saw no keep-alive", answer(scenario, "L1")["answer"])
+
+    def test_a_compaction_before_the_crash_is_called_earlier(self):
+        said = answer(f"{self.WATCH}; compact 7; run 2s; crash n1 for 3s; run 3s", "w1")["answer"]
+        self.assertIn("an earlier compaction", said)
+
+    def test_a_watch_that_was_never_created_says_so(self):
+        scenario = "cluster 3 --seed 59; settle; partition --silent leader for 12s; run 5s; freeze n1 for 12s; "
+        said = answer(scenario + "watch a --name w1; put a 1 --endpoints=n3", "w1")["answer"]
+        self.assertIn("n1 is paused", said)
+
+    def test_a_late_put_names_the_write_that_it_overwrote(self):
+        scenario = f"{SETTLED}; hold n1->n3; put k first --endpoints=n1 --command-timeout=1s; put k second --endpoints=n2"
+        self.assertIn('It overwrote c1\'s "put k second"', answer(f"{scenario}; release; run 2s", "r1")["answer"])
+
+    def test_a_row_is_in_both_runs_only_with_the_same_reasons(self):
+        scenario = f"cluster 3; {LEASE}; run 3s; partition n3; run 10s; heal n3; run 10s; partition n1; run 20s"
+        rows = [row for story in answer(scenario, "L1")["stories"] for row in story["rows"] if row["shared"]]
+        self.assertEqual([row for row in rows if not row["here"]["sentence"].startswith(row["there"]["sentence"])], [])
+
+    def test_the_end_of_a_granted_range_is_excluded(self):
+        users = "user add root:pw; user grant-role root root; role add r; role grant-permission r readwrite a m"
+        scenario = f"cluster 1; {users}; user add u:pw; user grant-role u r; auth enable; put m 1 --user=u:pw"
+        self.assertIn("a to m (end excluded)", answer(scenario, "request")["answer"])
+
+    def test_a_campaign_without_a_majority_says_so(self):
+        scenario = f"{SETTLED}; crash n3; crash n2; until n1.role != follower within 5s"
+        self.assertIn("A leader needs 2", answer(scenario, after(scenario, "print steps").strip())["answer"])
 
 
 class FirstView(unittest.TestCase):

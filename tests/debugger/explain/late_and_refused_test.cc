@@ -56,7 +56,8 @@ TEST(Late, ALateEventLeadsToTheFaultThatHeldItUp) {
 
     EXPECT_THAT(answer.question.text, HasSubstr("only after"));
     ASSERT_THAT(links_of(answer, LinkRole::Trigger), Not(IsEmpty()));
-    EXPECT_THAT(links_of(answer, LinkRole::Trigger)[0].test, HasSubstr("the event arrives"));
+    EXPECT_THAT(links_of(answer, LinkRole::Trigger)[0].test,
+                HasSubstr("w1 receives PUT k without delay"));
   }
 }
 

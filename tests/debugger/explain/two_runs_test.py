@@ -196,7 +196,7 @@ def wrong_roles(answer: Json, run: Run, others: dict[tuple[str, ...], Run], tall
     needed = {fault for fault in both if not is_same(run.result, others[fault,].result)}
     usual = "irrelevant" if needed or is_same(run.result, others[both].result) else "substitute"
     is_close = any(is_close_call(run.result, other.result) for other in others.values())
-    opening = " ".join([answer["answer"], *answer["verdicts"]])
+    opening = " ".join([answer["answer"], *answer["verdicts"], *answer["notes"]])
     for one in answer["faults"]:
         fault, role = one["command"], one["role"]
         if one["result"] != others[fault,].result:

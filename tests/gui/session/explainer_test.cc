@@ -251,6 +251,25 @@ TEST_F(WhyInTheWindow, TheHeadlinesButtonIgnoresTheSelection) {
   EXPECT_EQ(why().model().answer.question.text, of_headline);
 }
 
+TEST_F(WhyInTheWindow, TheHeadlinesButtonAsksAboutTheBannerIfTheStepEndsNothing) {
+  on_.type("cluster 3 --bug mvcc_restore_ignores_lone_tombstone|put a 1|put k v1|del k");
+  on_.type("compact 4 --batch-limit=1 --crash=n3 --at=compactBeforeSetFinishedCompact");
+  on_.type("restart n3|run 3s|watch k --rev=4 --endpoints=n3|run 1s");
+  finish();
+  why().apply("why headline");
+  EXPECT_TRUE(why().explains_violation());
+  click("why", "Ask about this step instead");
+  EXPECT_FALSE(why().explains_violation());
+}
+
+TEST_F(WhyInTheWindow, SideBySideListsAFailureBelowTheFaultThatStruckMeanwhile) {
+  on_.type("cluster 3|settle|when n1:received partition n1|put a 1 --endpoints=n1");
+  ask();
+  click("why", ": The put succeeds");
+  EXPECT_THAT(shown("compare"),
+              ContainsRegex("This run: partition n1(.|\n)*This run: [^\n]*fails"));
+}
+
 TEST_F(WhyInTheWindow, ARemedyOpensSideBySideStaysThereAndBecomesABranch) {
   on_.files().explore();
   for (const char* line : {"cluster 3 --as v3.4", "until leader == n3 within 5s", "put a 1",
@@ -291,7 +310,7 @@ TEST_F(WhyInTheWindow, WhatIfLeadsWithTheChangedOutcomeAndShowsThePutOnBothSides
   click("why", "What if");
 
   const scene::Picture sides = draw("compare");
-  EXPECT_THAT(sides.items.front().name, ContainsRegex("^Without the partition.*put.*succeeds"));
+  EXPECT_THAT(sides.items.front().name, ContainsRegex("^Without \"partition n3\".*put.*succeeds"));
   EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: [^\n]*v9[^\n]*fails[^\n]*; differs"));
   EXPECT_THAT(sides.text_twin(), ContainsRegex("partition[^\n]*: [^\n]*v9[^\n]*succeeds; differs"));
   EXPECT_THAT(sides.text_twin(), ContainsRegex("This run: partition n3; differs"));

@@ -270,6 +270,19 @@ TEST_F(ScenarioPanelsTest, AKeptFaultKeepsItsBandsEdges) {
   EXPECT_THAT(rows()[2].result, HasSubstr("until just before"));
 }
 
+TEST_F(ScenarioPanelsTest, TheWhyBesideAKeptFaultsHeadlineIsAboutItsRequest) {
+  on.type("cluster 3|settle|put a 1|run 3s");
+  apply("outcomes open");
+  try_band(outcomes::CellVerdict::TakesEffect);
+  apply("scenario keep");
+  ASSERT_THAT(panels().headline(), HasSubstr("put a 1"));
+  on.explainer().apply("why headline");
+  while (on.explainer().has_work()) on.explainer().advance();
+  const explain::WhyAnswer& answer = on.explainer().model().answer;
+  EXPECT_THAT(answer.question.text, HasSubstr("put a 1"));
+  EXPECT_THAT(answer.sentence, HasSubstr(rows()[2].wording));
+}
+
 TEST_F(ScenarioPanelsTest, ARowSaysWhatTheUserMeant) {
   on.type("cluster 3|settle|when n2:appended crash n1 for 2s|put a 1|run 3s|run 447ms500us");
   on.type("user add bob:secret|user passwd bob other|get a --user=bob:other");

@@ -125,18 +125,6 @@ bool only_delays(const trace::Blocker& blocker) {
          blocker.kind == trace::Blocker::Kind::DegradedLink;
 }
 
-std::string explain_missing_quorum(Inquiry& inquiry, const trace::Obstacle& obstacle) {
-  const sim::World& world = inquiry.world();
-  inquiry.add_faults(obstacle.blockers, inquiry.position());
-  const std::uint32_t member = furthest_member(world);
-  if (member == 0) return trace::with_obstacle("No member is running", obstacle).text;
-  const std::string fact =
-      text("A leader needs {}, but {}.", trace::quorum_text(world, member), obstacle.text);
-  if (std::ranges::none_of(obstacle.blockers, only_delays)) return fact;
-  return text("{} Votes and heartbeats must arrive within the election timeout of {}.", fact,
-              narration::time_text(world.settings_of(member).raft.election_timeout()));
-}
-
 void conclude_no_leader(Inquiry& inquiry) {
   constexpr std::int64_t kTimeoutsToElect = 4;
   const sim::World& world = inquiry.world();
@@ -300,6 +288,18 @@ std::string explain_stay(Inquiry& inquiry, std::uint32_t no, const ElectionRecor
 }
 
 }  // namespace
+
+std::string explain_missing_quorum(Inquiry& inquiry, const trace::Obstacle& obstacle) {
+  const sim::World& world = inquiry.world();
+  inquiry.add_faults(obstacle.blockers, inquiry.position());
+  const std::uint32_t member = furthest_member(world);
+  if (member == 0) return trace::with_obstacle("No member is running", obstacle).text;
+  const std::string fact =
+      text("A leader needs {}, but {}.", trace::quorum_text(world, member), obstacle.text);
+  if (std::ranges::none_of(obstacle.blockers, only_delays)) return fact;
+  return text("{} Votes and heartbeats must arrive within the election timeout of {}.", fact,
+              narration::time_text(world.settings_of(member).raft.election_timeout()));
+}
 
 Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic) {
   const sim::World& world = inquiry.world();

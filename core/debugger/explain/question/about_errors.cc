@@ -269,11 +269,12 @@ std::string permitted_text(const trace::UserPermissions& user, const Blob& wante
     const bool lacks_prefix =
         one.range_end.empty() && wanted != one.key && wanted.view().starts_with(one.key.view());
     const bool has_star = one.range_end.empty() && one.key.view().ends_with('*');
-    all.push_back(text("{} on {}{}{}{}", trace::permission_text(one.type),
+    const bool ends_there = !one.range_end.empty() && wanted == one.range_end;
+    all.push_back(text("{} on {}{}{}{}{}", trace::permission_text(one.type),
                        one.range_end.empty() ? "the single key " : "",
                        narration::describe_range(one.key, one.range_end),
                        lacks_prefix ? " (without --prefix)" : "",
-                       has_star ? " (* is no wildcard)" : ""));
+                       has_star ? " (* is no wildcard)" : "", ends_there ? " (end excluded)" : ""));
   }
   const std::string roles =
       plural(user.roles.size(), "The user's role grants", "The user's roles grant");

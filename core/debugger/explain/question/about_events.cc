@@ -105,7 +105,6 @@ void WatchInquiry::answer_coming(const mvccpb::Event& event) {
                     view());
 }
 
-// The question is asked as of the last step before the event arrives, and a replay without a cause has it sooner.
 bool WatchInquiry::answer_late(const mvccpb::Event& event) {
   const std::size_t applied = origin_of_revision(inquiry_, event.kv.mod_revision).step;
   const std::size_t received = step_of_receipt(event);
@@ -117,13 +116,7 @@ bool WatchInquiry::answer_late(const mvccpb::Event& event) {
   inquiry_.ask(text("Why did {} reach {} only after {}?", change_text(event), name_, time), about_);
   add_creation();
   add_write(event);
-  const std::string summary = event_summary(event);
-  const client::Watch& last =
-      *find_watch(inquiry_.world_at(received - 1), topic_.client, topic_.watch);
-  inquiry_.expect(EventLateOutcome{.key = std::string(event.kv.key.view()),
-                                   .summary = summary,
-                                   .received = count_received(last, event.kv.key, summary)},
-                  millis(-20));
+  inquiry_.expect_result(topic_, name_);
   inquiry_.conclude(text("{} got revision {} only {} after a member first had it.", name_,
                          event.kv.mod_revision, time),
                     LinkRole::Outcome, received - 1,

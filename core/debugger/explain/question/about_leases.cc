@@ -127,19 +127,11 @@ class LeaseInquiry {
     return memory == nullptr ? nullptr : memory->lessor.find(id_);
   }
 
-  LeaseTimer timer_at(std::size_t position) {
+  LeaseTimer timer_at(std::size_t position, std::uint32_t member) {
     const sim::World& world = inquiry_.world_at(position);
-    LeaseTimer out;
-    // A replaced leader may still keep the time, and then the earliest expiry is the one that counts.
-    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-      const lease::Lease* lease = lease_on(world, no);
-      const bool counts = !exists_ || sim::leader_number(world) == no;
-      if (lease == nullptr || !lease->expiry || !counts) continue;
-      if (out.member == 0 ||
-          *lease->expiry - world.clock_of(no) < out.expiry - world.clock_of(out.member))
-        out = {.member = no, .expiry = *lease->expiry};
-    }
-    if (out.member == 0) return out;
+    const lease::Lease* timed = lease_on(world, member);
+    if (timed == nullptr || !timed->expiry) return {};
+    LeaseTimer out{.member = member, .expiry = *timed->expiry};
     out.started = inquiry_.since(position, [&](const sim::World& then) {
       const lease::Lease* lease = lease_on(then, out.member);
       return lease != nullptr && lease->expiry == out.expiry;
@@ -215,23 +207,34 @@ class LeaseInquiry {
            now - inquiry_.world_at(timer.started).clock_of(timer.member) < due.value();
   }
 
+  static bool has_found_expiry(const lease::Lease* lease) {
+    return lease != nullptr && lease->expiry && lease->queued != lease->expiry;
+  }
+
+  // The member whose revocation ended the lease. A replaced leader may still keep the time too, but its proposal counts
+  // only if the leader has made none.
+  std::uint32_t revoker() {
+    const sim::World& world = inquiry_.world_at(end_.step - 1);
+    const std::uint32_t leader = sim::leader_number(world);
+    if (has_found_expiry(lease_on(world, leader))) return leader;
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+      if (has_found_expiry(lease_on(world, no))) return no;
+    }
+    return leader;
+  }
+
   std::string explain_expiry() {
+    const std::uint32_t finder = revoker();
     const std::size_t proposed = inquiry_.since(end_.step - 1, [&](const sim::World& world) {
-      return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
-        const lease::Lease* lease = memory->lessor.find(id_);
-        return lease != nullptr && lease->expiry && lease->queued != lease->expiry;
-      });
+      return has_found_expiry(lease_on(world, finder));
     });
     const std::size_t expired = (proposed != 0 ? proposed : end_.step) - 1;
-    const LeaseTimer timer = timer_at(expired);
+    const LeaseTimer timer = timer_at(expired, finder);
     if (timer.member == 0) return "expired under an earlier leader.";
     const lease::Lease& lease = *lease_on(inquiry_.world_at(expired), timer.member);
     const std::int64_t ttl = lease.ttl;
     add_start(timer);
-    // A leader that was deposed without knowing it can be the first to find the expiry.
-    const std::uint32_t finder =
-        proposed == 0 ? timer.member : origin_of_step(inquiry_, proposed).member;
-    const bool is_mistaken = finder == timer.member && is_early(timer, lease, expired + 1);
+    const bool is_mistaken = is_early(timer, lease, expired + 1);
     inquiry_.add_rule(
         proposed,
         is_mistaken
@@ -289,7 +292,7 @@ class LeaseInquiry {
   }
 
   std::string explain_survival() {
-    const LeaseTimer timer = timer_at(inquiry_.position());
+    const LeaseTimer timer = timer_at(inquiry_.position(), sim::leader_number(inquiry_.world()));
     if (timer.member == 0) return explain_without_timer();
     add_start(timer);
     const Nanos left(timer.expiry - inquiry_.world().clock_of(timer.member));

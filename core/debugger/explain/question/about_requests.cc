@@ -369,20 +369,20 @@ std::string deadline_text(const TracedRequest& request, const client::Call* call
               narration::time_text(Nanos(call->deadline - call->invoked)));
 }
 
-// A sentence after a space, if a put took effect only after a later write of its key had.
-std::string explain_late_write(Inquiry& inquiry, const FollowedRequest& followed) {
+// Says so if a put took effect only after a later write of its key had.
+void note_late_write(Inquiry& inquiry, const FollowedRequest& followed) {
   const auto* put = get_if<rpc::PutRequest>(&followed.request.request);
-  if (put == nullptr || followed.trace.outcome != RequestOutcome::TimedOut) return {};
+  if (put == nullptr || followed.trace.outcome != RequestOutcome::TimedOut) return;
   const FoundCall later = last_call(inquiry.run().world(), [&](const client::Call& call) {
     const std::int64_t revision = acknowledged_revision(call);
     return call.invoked >= followed.request.ended && revision != 0 &&
            revision < followed.trace.revision && writes_into(call.request, put->key, {});
   });
-  if (!later) return {};
+  if (!later) return;
   inquiry.note_cause(FoundCause::LateWrite);
-  return text(
-      " It overwrote {}, which was sent later. Only a transaction with a compare rules that out.",
-      add_call_link(inquiry, later, LinkRole::Setup));
+  inquiry.add_consequence(text(
+      "It overwrote {}, which was sent later. Only a transaction with a compare rules that out.",
+      add_call_link(inquiry, later, LinkRole::Setup)));
 }
 
 void conclude_failure(Inquiry& inquiry, const FollowedRequest& followed) {
@@ -401,8 +401,8 @@ void conclude_failure(Inquiry& inquiry, const FollowedRequest& followed) {
   // The short answer may have had no room for the write's fate.
   const std::string& note = followed.trace.note;
   const std::string fate = is_error || note.empty() || sentence.ends_with(note) ? "" : " " + note;
-  inquiry.conclude(sentence + explain_late_write(inquiry, followed),
-                   is_waiting ? LinkRole::Outcome : LinkRole::Harm,
+  note_late_write(inquiry, followed);
+  inquiry.conclude(sentence, is_waiting ? LinkRole::Outcome : LinkRole::Harm,
                    is_waiting ? inquiry.position() : request.last_step,
                    is_waiting
                        ? text("c{} has no response yet.", request.client)

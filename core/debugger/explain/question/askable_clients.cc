@@ -315,7 +315,8 @@ struct WatchQuestions {
     Askable& added =
         add(one.topic, error.empty() ? Notability::Ordinary : Notability::Harmful, Cue::Canceled);
     added.error = error;
-    if (!error.empty()) added.cues.push_back(Cue::Missed);
+    // The change of a named key may have been missed long before, and has a question of its own.
+    if (!error.empty() && key.empty()) added.cues.push_back(Cue::Missed);
     if (!one.watch->responses.empty() && one.watch->responses.back().compact_revision != 0)
       added.cues.push_back(Cue::Compacted);
   }

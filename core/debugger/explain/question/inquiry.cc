@@ -291,7 +291,10 @@ void Inquiry::conclude(std::string sentence, LinkRole role, std::size_t step, st
                        LinkView view) {
   question_.found.sentence =
       correction_.empty() ? std::move(sentence) : correction_ + " " + sentence;
+  if (!question_.found.consequence.empty())
+    question_.found.sentence += " " + question_.found.consequence;
   question_.position = step;
+  question_.until = std::max(step, run().position());
   last_link_ = ending.empty() && step != 0 ? narrated(role, step)
                                            : link_at(role, step, std::move(ending), view);
   last_link_.panel = view.panel;

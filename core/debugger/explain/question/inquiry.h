@@ -101,6 +101,8 @@ class Inquiry : public trace::RunPast {
   void add_causes_of(std::size_t step);
   // Begins the short answer with this sentence, because the run has what the user missed in it.
   void correct_user(std::string sentence) { correction_ = std::move(sentence); }
+  // Ends the short answer with this sentence, whatever cause the replays find.
+  void add_consequence(std::string sentence) { question_.found.consequence = std::move(sentence); }
   // Sets the short answer and the last link, whose step becomes the question's position.
   void conclude(std::string sentence, LinkRole role, std::size_t step, std::string ending,
                 LinkView view);

@@ -51,14 +51,6 @@ struct TokenRejectedOutcome {
   friend bool operator==(const TokenRejectedOutcome&, const TokenRejectedOutcome&) = default;
 };
 
-// The topic's watch has yet to receive an event that it gets in the end. `summary` is the event_summary().
-struct EventLateOutcome {
-  std::string key;
-  std::string summary;
-  std::int64_t received = 0;  // how many like it the client had received
-  friend bool operator==(const EventLateOutcome&, const EventLateOutcome&) = default;
-};
-
 // -- keys and leases
 
 struct KeyStateOutcome {
@@ -145,7 +137,7 @@ struct NotLeaderOutcome {
 
 using OutcomeKinds =
     Kinds<NoOutcome, ViolationOutcome, ConditionFalseOutcome, ResultOutcome, TokenRejectedOutcome,
-          EventLateOutcome, KeyStateOutcome, LeaseGoneOutcome, LeaseAliveOutcome, LockWaitOutcome,
+          KeyStateOutcome, LeaseGoneOutcome, LeaseAliveOutcome, LockWaitOutcome,
           CompactionPendingOutcome, EntryUncommittedOutcome, SnapshotSentOutcome, MemberDownOutcome,
           MemberBehindOutcome, LeaderChangedOutcome, LeaderStayedOutcome, NoLeaderOutcome,
           NotLeaderOutcome>;

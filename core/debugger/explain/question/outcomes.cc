@@ -24,7 +24,7 @@ OutcomeCheck unknown(std::string clause) {
   return {OutcomeCheck::Kind::Unknown, std::move(clause)};
 }
 
-// -- calls and watches
+// -- calls
 
 OutcomeCheck look_for(const TokenRejectedOutcome& outcome, const WhyTopic& topic,
                       const sim::World& world) {
@@ -33,15 +33,6 @@ OutcomeCheck look_for(const TokenRejectedOutcome& outcome, const WhyTopic& topic
   return same_if(
       !call->answer || std::ranges::count(call->auth.rejections, outcome.error, &Error::code) > 0,
       "the token is rejected", "the token is accepted");
-}
-
-OutcomeCheck look_for(const EventLateOutcome& outcome, const WhyTopic& topic,
-                      const sim::World& world) {
-  const client::Watch* watch = find_watch(world, watch_in(topic)->client, watch_in(topic)->watch);
-  if (watch == nullptr) return unknown("the watch is not created");
-  const bool has_it = count_received(*watch, Blob(outcome.key), outcome.summary) > outcome.received;
-  if (!has_it && !first_missing_event(world, *watch)) return unknown("there is no such event");
-  return same_if(!has_it, "the event does not arrive", "the event arrives");
 }
 
 // -- keys and leases
@@ -65,7 +56,9 @@ OutcomeCheck look_for(const KeyStateOutcome& outcome, const WhyTopic& /*topic*/,
   const std::string state = key_state_text(*memory, key);
   const bool is_about_to_go =
       outcome.is_absent && is_about_to_expire(world, memory->lessor.lease_of(key));
-  return same_if(state == outcome.state || is_about_to_go, outcome.state, state);
+  if (state == outcome.state || !is_about_to_go)
+    return same_if(state == outcome.state, outcome.state, state);
+  return {OutcomeCheck::Kind::Same, state + ", but its lease is about to end"};
 }
 
 std::string survival_clause(const sim::World& world, LeaseId id) {
@@ -89,7 +82,8 @@ OutcomeCheck check_lease(const sim::World& world, LeaseId id, const std::string&
   if (memory == nullptr) return unknown("every member is down");
   const bool exists = memory->lessor.find(id) != nullptr;
   if (was_alive) return same_if(exists, survival_clause(world, id), "the lease has ended");
-  return same_if(!exists || is_about_to_expire(world, id), "the lease ends", "the lease lives on");
+  if (!exists) return {OutcomeCheck::Kind::Same, "the lease ends"};
+  return same_if(is_about_to_expire(world, id), "the lease is about to end", "the lease lives on");
 }
 
 OutcomeCheck look_for(const LeaseGoneOutcome& outcome, const WhyTopic& /*topic*/,

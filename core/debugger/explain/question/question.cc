@@ -12,6 +12,7 @@
 #include "explain/narration/step_context.h"
 #include "explain/narration/why/why.h"
 #include "explain/question/condition.h"
+#include "explain/question/leadership.h"
 #include "explain/question/topics.h"
 #include "explain/question/write_origin.h"
 #include "explain/trace/event_index.h"
@@ -74,6 +75,21 @@ std::optional<WhyTopic> topic_ended_by(Inquiry& inquiry, std::size_t step) {
   return is_gone ? std::optional<WhyTopic>(LeaseTopic{lease}) : std::nullopt;
 }
 
+// A sentence after a space, if a member has lost its leader or campaigns while no election can succeed.
+std::string explain_futile_campaign(Inquiry& inquiry, std::size_t step) {
+  const sim::Action action = inquiry.run().action_before(step);
+  const auto* run = get_if<sim::RunLane>(&action);
+  const server::VolatileState* memory =
+      run == nullptr ? nullptr : sim::find_running(inquiry.world_at(step), run->member);
+  if (memory == nullptr || run->lane.kind != server::LaneKind::Node ||
+      memory->raft.leader() != NodeId(0))
+    return {};
+  const trace::Obstacle obstacle = obstacle_to_any_quorum(inquiry.world_at(step));
+  if (obstacle.empty()) return {};
+  inquiry.move_to(step);
+  return " " + explain_missing_quorum(inquiry, obstacle);
+}
+
 // Explains a step by the messages and lanes that led to it.
 void conclude_step(Inquiry& inquiry, std::size_t step) {
   const narration::Answer answer = narration::why(inquiry.run(), step);
@@ -86,7 +102,8 @@ void conclude_step(Inquiry& inquiry, std::size_t step) {
         trace::subject_of(inquiry.world_at(step - 1), inquiry.run().action_before(step)).lease);
   }
   inquiry.add_causes_of(step);
-  inquiry.conclude(answer.text, LinkRole::Outcome, step, "", {});
+  const std::string quorum = step == 0 ? "" : explain_futile_campaign(inquiry, step);
+  inquiry.conclude(answer.text + quorum, LinkRole::Outcome, step, "", {});
 }
 
 Result<void> answer_topic(Inquiry& inquiry) {

@@ -25,6 +25,8 @@ namespace orrery::explain {
 struct UntestedAnswer {
   std::string sentence;
   std::vector<WhyLink> links;  // oldest first; the last one is the outcome
+  std::string consequence =
+      {};  // the end of `sentence`, if a tested answer must keep that whatever the cause
 
   friend bool operator==(const UntestedAnswer&, const UntestedAnswer&) = default;
 };
@@ -46,8 +48,10 @@ struct WhyQuestion {
   std::string about;  // "watch w2"
   // The step at which the outcome is visible. Only earlier faults and commands can be its causes.
   std::size_t position = 0;
-  // A replay is checked at the simulated time of `position`. While it has the outcome, it may run this much longer
-  // to lose it, so that a mere delay is not mistaken for the same outcome. If negative, it must lose it that early.
+  // The position as of which it is asked. A replay goes that far.
+  std::size_t until = 0;
+  // A replay is read at the moment of `position`. While it has the outcome, it may run this much longer to lose it, so
+  // that a mere delay is not mistaken for the same outcome. That counts only if the run itself keeps it for so long.
   Nanos grace = {};
   // Wording a question takes most of the work of answering it, so question_about() keeps what it found.
   UntestedAnswer found = {};
@@ -63,6 +67,7 @@ struct OutcomeCheck {
   std::string clause;         // what happens there, without a period: "the event arrives"
   // Set by a trial of an outcome that can come late: since when the replay has had it. 0 = unknown.
   Nanos since = {};
+  std::int64_t delay = 0;  // how much later than in the run the replay's lines came by then
   result::ClientResult result = {};  // set for a ResultOutcome
 };
 

@@ -13,6 +13,7 @@
 
 #include "base/strings/ascii.h"
 #include "base/strings/excerpt.h"
+#include "base/strings/search_terms.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/key_and_entry_format.h"
@@ -24,6 +25,7 @@
 #include "explain/question/typed_words.h"
 #include "explain/question/world_facts.h"
 #include "explain/trace/backward_search.h"
+#include "explain/trace/request_text.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::explain {
@@ -222,6 +224,20 @@ std::vector<std::string> unused_complaints(const Vocabulary& vocabulary, const T
   return complaints.used > 0 ? std::vector<std::string>() : complaints.unused;
 }
 
+// A complaint alone, such as "increase", fits many things. Unless the words name the question's subject, they must name
+// nothing else that a run can have. Returns what they do name.
+std::vector<std::string> other_subjects(const Vocabulary& vocabulary, const TypedWords& words) {
+  std::vector<std::string> out;
+  for (std::size_t at = 0; at < words.size(); ++at) {
+    const WordUse own = use_of(vocabulary, words, at);
+    if (own.is_subject) return {};
+    if (words[at].is_common || words[at].is_circumstance || own.points() > 0) continue;
+    const WordUse known = use_of(cue_vocabularies().back(), words, at);
+    if (known.is_related && !known.is_symptom && !known.is_denial) out.push_back(words[at].word);
+  }
+  return out;
+}
+
 // The important words that the question leaves unused. A thing that no question is about is always important.
 std::vector<std::string> unused_words(const Askable& question, const TypedWords& words) {
   static const Vocabulary foreign{.subjects = terms_of_list(kForeignSubjects)};
@@ -233,6 +249,7 @@ std::vector<std::string> unused_words(const Askable& question, const TypedWords&
       out.push_back(words[at].word);
   }
   std::ranges::move(unused_things(vocabulary, words), std::back_inserter(out));
+  std::ranges::move(other_subjects(vocabulary, words), std::back_inserter(out));
   std::ranges::move(unused_complaints(vocabulary, words), std::back_inserter(out));
   return out;
 }
@@ -400,6 +417,38 @@ std::string absent_error(std::string words, const Askables& all, const sim::Worl
   return {};
 }
 
+bool is_offered_unasked(const Askable& question) {
+  return (question.notability >= Notability::Unusual && question.verbs.empty()) ||
+         holds_alternative<ElectionTopic>(question.topic);
+}
+
+// Returns false if it was interrupted.
+bool add_best_readings(std::vector<Reading>& out, const sim::Timeline& timeline,
+                       const std::vector<ScoredQuestion>& best,
+                       const ProgressCallback& progress_callback) {
+  for (const ScoredQuestion& one : best) {
+    if (!progress_callback.lasts(0, 0)) return false;
+    if (out.size() < kMaxReadings)
+      add_reading(out, timeline, one.question->topic, progress_callback);
+  }
+  return true;
+}
+
+// The key that a client wrote in "revision 14", or nothing.
+std::string key_of_named_revision(std::string_view words, const sim::World& world) {
+  const std::vector<std::string> all = lower_case_words(words);
+  for (std::size_t i = 1; i < all.size(); ++i) {
+    const auto revision = whole_number<std::int64_t>(all[i]);
+    if (!revision || *revision == 0 || (all[i - 1] != "revision" && all[i - 1] != "rev")) continue;
+    const FoundCall write = last_call(
+        world, [&](const client::Call& call) { return acknowledged_revision(call) == *revision; });
+    const auto keys = write ? trace::keys_in(write.call->request) : std::vector<trace::KeyRange>();
+    if (keys.size() == 1 && keys.front().range_end.empty())
+      return std::string(keys.front().key.view());
+  }
+  return {};
+}
+
 bool has_received_key(const sim::World& world, const MissedEventTopic& topic) {
   const client::Watch* watch =
       sim::find_client(world, topic.watch.client)->watches().find(topic.watch.watch);
@@ -439,7 +488,9 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
                      const ViolationCheck& has_violation,
                      const ProgressCallback& progress_callback) {
   words = words.substr(0, kMaxTypedBytes);
-  const Names names = possible_names(words, is_question_word);
+  Names names = possible_names(words, is_question_word);
+  const std::string key = key_of_named_revision(words, timeline.world());
+  if (!key.empty()) names.push_back(key);
   const Askables all = askable_in(timeline, names, progress_callback);
   if (!progress_callback.lasts(0, 0)) return {};
   const TypedWords typed = typed_words(words, names_in_use(names, all));
@@ -448,8 +499,7 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
   for (const Askable& one : all) {
     if (const int score = score_of(one, typed); score > 0) fitting.push_back({&one, score});
     // The offset keeps the lesser ones above half of the best score.
-    if ((one.notability >= Notability::Unusual && one.verbs.empty()) ||
-        holds_alternative<ElectionTopic>(one.topic)) {
+    if (is_offered_unasked(one)) {
       notable.push_back(
           {&one, static_cast<int>(one.notability) + static_cast<int>(Notability::Harmful)});
     }
@@ -465,10 +515,9 @@ Readings match_words(const sim::Timeline& timeline, std::string_view words,
     const bool is_sure = out.unused.empty() && !has_rival(timeline, best, progress_callback);
     out.fit = is_sure ? Readings::Fit::Words : Readings::Fit::Unsure;
   }
-  for (const ScoredQuestion& one : best) {
-    if (!progress_callback.lasts(0, 0)) return {};
-    add_reading(out.all, timeline, one.question->topic, progress_callback);
-  }
+  if (!key.empty() && !out.is_sure())
+    add_reading(out.all, timeline, KeyTopic{key}, progress_callback);
+  if (!add_best_readings(out.all, timeline, best, progress_callback)) return {};
   if (out.is_sure() && (out.all.empty() || out.all.front().topic != best.front().question->topic))
     out.fit = Readings::Fit::Nothing;
   if (out.fit == Readings::Fit::Unsure) {

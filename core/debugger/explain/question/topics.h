@@ -112,6 +112,8 @@ Result<void> ask_about_panic(Inquiry& inquiry, const PanicTopic& topic);
 
 // -- about_elections.cc
 
+// "A leader needs 2 of 3 voters, but ...". `obstacle` is the obstacle_to_any_quorum().
+std::string explain_missing_quorum(Inquiry& inquiry, const trace::Obstacle& obstacle);
 Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic);
 Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic);
 Result<void> ask_about_leader_stayed(Inquiry& inquiry, const LeaderStayedTopic& topic);

@@ -303,6 +303,10 @@ ClientResult result_of(const StartedWork& work, const sim::World& world,
                                                             : client->find_watch(work.name)) {
     add_watch(*watch, world, witness, out);
     add_failed_login(*client, *watch, out);
+    for (const auto& [number, one] : client->watches()) {
+      if (&one == watch && out.kind == ResultKind::Ok)
+        out.latency = witness.longest_delay(work.client, number);
+    }
   } else if (const client::Program* program = client->find_program(work.name)) {
     add_program(*program, world, witness, out);
   }

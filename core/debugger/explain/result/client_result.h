@@ -33,7 +33,7 @@ struct ClientResult {
   std::string text = {};   // "OK", "a = 1", "request timed out", "misses DELETE k1"
   std::string error = {};  // in etcd's own words
   trace::WriteEffect effect = trace::WriteEffect::None;
-  Nanos latency = {};     // of a call that has its answer
+  Nanos latency = {};     // of a call that has its answer, or of the slowest event of a watch
   StartedWork work = {};  // the call, watch or program that this is about
   // -- for result_comparison.h
   Digest content = 0;  // of all that the client got, without revisions, IDs and times
@@ -51,7 +51,7 @@ ClientResult result_of(const StartedWork& work, const sim::World& world, const R
 std::string to_text(const ClientResult& result);
 // For a sentence: "succeeds", "returns a = 1", "fails (request timed out), but takes effect"
 std::string predicate_of(const ClientResult& result);
-// " after 1.2 s" for a call that succeeded with a notable delay, and otherwise nothing.
+// " after 1.2 s" for a call or a watch that succeeded with a notable delay, and otherwise nothing.
 std::string delay_text(const ClientResult& result);
 
 }  // namespace orrery::result

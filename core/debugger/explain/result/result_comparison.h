@@ -10,7 +10,7 @@
 
 namespace orrery::result {
 
-// Later and Sooner mean that the call succeeds with the same content in both runs.
+// Later and Sooner mean that the call or watch succeeds with the same content in both runs.
 enum class ResultChange : std::uint8_t { Same, Later, Sooner, Different };
 
 // How `now` differs from `before`.

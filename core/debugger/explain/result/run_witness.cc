@@ -13,8 +13,20 @@
 
 namespace orrery::result {
 
+namespace {
+
+// A command can make a watch's reader go on.
+std::uint32_t client_of_step(const sim::Action& action) {
+  const auto* submit = get_if<sim::Submit>(&action);
+  return submit != nullptr ? submit->client : sim::client_reached_by(action);
+}
+
+}  // namespace
+
 void RunWitness::before_step(const sim::World& world, const sim::Action& action) {
   previous_.emplace(world, action);
+  if (const client::Client* client = sim::find_client(world, client_of_step(action)))
+    watches_ = client->watches();
   if (const auto* submit = get_if<sim::Submit>(&action)) {
     const client::Client* client = sim::find_client(world, submit->client);
     next_call_ = client == nullptr ? 1 : client->next_call();
@@ -23,7 +35,11 @@ void RunWitness::before_step(const sim::World& world, const sim::Action& action)
 
 void RunWitness::after_step(const sim::World& world, const sim::Action& action) {
   invariants::CheckedStep step{.before = *std::exchange(previous_, std::nullopt)};
+  const std::size_t known = history().size();
   invariants::finish_step(checks_, step, world);
+  for (std::size_t i = known; i < history().size(); ++i)
+    revision_times_.put(history()[i].kv.mod_revision, world.now());
+  note_watches(world, client_of_step(action));
   for (Violation& one : step.take_all()) {
     if (!violated_.contains(one.invariant)) violated_.put(one.invariant, std::move(one.sentence));
   }
@@ -44,6 +60,30 @@ void RunWitness::after_step(const sim::World& world, const sim::Action& action) 
       other_holders_.put(other, program.name);
     }
   }
+}
+
+void RunWitness::note_watches(const sim::World& world, std::uint32_t client) {
+  const client::Client* owner = sim::find_client(world, client);
+  if (owner == nullptr) return;
+  const auto note = [&](std::uint64_t number, const client::Watch* was, const client::Watch* is) {
+    const CallKey key(client, number);
+    if (!watch_starts_.contains(key)) watch_starts_.put(key, world.now());
+    if (was == nullptr || is == nullptr) return;
+    for (std::size_t i = was->responses.size(); i < is->responses.size(); ++i) {
+      const std::vector<mvccpb::Event>& events = is->responses[i].events;
+      const Nanos* made =
+          events.empty() ? nullptr : revision_times_.find(events[0].kv.mod_revision);
+      if (made == nullptr) continue;
+      const Nanos delay(world.now() - std::max(*made, *watch_starts_.find(key)));
+      if (delay > longest_delay(client, number)) watch_delays_.put(key, delay);
+    }
+  };
+  difference(std::exchange(watches_, {}), owner->watches(), note);
+}
+
+Nanos RunWitness::longest_delay(std::uint32_t client, std::uint64_t watch) const {
+  const Nanos* delay = watch_delays_.find(CallKey(client, watch));
+  return delay == nullptr ? Nanos(0) : *delay;
 }
 
 void RunWitness::note_start(const sim::World& world, const sim::Submit& submit) {

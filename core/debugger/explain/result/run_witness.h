@@ -10,6 +10,7 @@
 
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
+#include "sim/client/calls.h"
 #include "sim/invariants/world_checks.h"
 
 namespace orrery::result {
@@ -45,6 +46,8 @@ class RunWitness {
   std::optional<bool> has_taken_effect(std::uint32_t client, std::uint64_t call) const;
   // Whether a copy of the call or of its proposal is left.
   bool is_under_way(const sim::World& world, std::uint32_t client, std::uint64_t call) const;
+  // The longest time that an event of this watch took from the store that first had it to the watch's reader.
+  Nanos longest_delay(std::uint32_t client, std::uint64_t watch) const;
   // Another client that believed to hold this one's lock at the same time, or null.
   const std::string* other_holder(const std::string& program) const {
     return other_holders_.find(program);
@@ -58,6 +61,7 @@ class RunWitness {
   using CallKey = std::pair<std::uint32_t, std::uint64_t>;
   using Proposal = std::pair<CallKey, Index>;  // and the last index at which it was appended
 
+  void note_watches(const sim::World& world, std::uint32_t client);
   void note_start(const sim::World& world, const sim::Submit& submit);
   void note_lane(const server::VolatileState& memory, const server::LaneId& lane);
 
@@ -70,6 +74,10 @@ class RunWitness {
   std::uint32_t leader_ = 0;
   OrderedMap<std::uint64_t, Proposal> proposals_;  // by request ID, until one member has applied it
   OrderedMap<CallKey, bool> effects_;
+  OrderedMap<std::uint64_t, client::Watch> watches_;  // of the step's client, before the step
+  OrderedMap<CallKey, Nanos> watch_starts_;
+  OrderedMap<CallKey, Nanos> watch_delays_;
+  OrderedMap<std::int64_t, Nanos> revision_times_;
   OrderedMap<std::string, std::string> other_holders_;
 };
 

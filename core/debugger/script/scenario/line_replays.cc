@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
-#include "explain/intervention.h"
+#include "explain/narration/narration.h"
+#include "explain/scenario_replays.h"
+#include "script/console/syntax/parser.h"
 #include "script/scenario/exact_replay.h"
 
 namespace orrery::scenario {
@@ -14,125 +15,180 @@ namespace {
 // Without its fault, a line such as `until n1.status == down` can wait for very long.
 constexpr std::size_t kMaxExtraLineSteps = 200'000;
 
-class LineReplays : public explain::ScenarioReplays {
+// What all replays of one scenario share.
+struct RecordedLines {
+  sim::Timeline timeline;
+  UserLines lines;
+  ProgressCallback progress = {};
+  bool is_canceled = false;
+  std::size_t steps_played = 0;
+
+  bool goes_on(std::uint64_t done, std::uint64_t all) {
+    is_canceled = is_canceled || !progress.lasts(done, all);
+    return !is_canceled;
+  }
+};
+
+class PlayedLines : public explain::EditedRun {
  public:
-  LineReplays(const EditableScenario& scenario, const script::Interpreter& run)
-      : recorded_(run.timeline()),
-        config_(scenario.config()),
-        lines_(scenario.lines()),
-        labels_(labels_of(lines_)),
-        fired_(run.conditions().fired(run.timeline(), SIZE_MAX)) {}
-
-  std::optional<explain::LineOfFault> line_of_fault(std::size_t step) const override {
-    const auto index = index_of_fault(step);
-    if (!index) return std::nullopt;
-    return explain::LineOfFault{labels_[*index], lines_[*index].text};
+  // `player` has played the lines before the first edited one.
+  PlayedLines(RecordedLines& recorded, LinePlayer player, explain::ScenarioEdit edit)
+      : recorded_(recorded),
+        player_(std::move(player)),
+        edit_(std::move(edit)),
+        first_(edit_.empty() ? 0 : edit_.begin()->first) {
+    player_.stop_after(4 * recorded.lines.back().end + kMaxExtraLineSteps);
   }
 
-  void begin(const std::vector<std::size_t>& omitted) override {
-    omitted_.clear();
-    for (const std::size_t step : omitted) omitted_.insert(*index_of_fault(step));
-    add_repairs();
-    played_ = lines_;
-    next_ = omitted_.empty() ? 0 : *omitted_.begin();
-    player_ =
-        omitted_.empty() ? LinePlayer(config_, LinePlayer::Use::Trial) : checkpoints_.at(next_);
-    player_->stop_after(4 * lines_.back().end + kMaxExtraLineSteps);
-    has_failed_ = false;
-  }
-
-  std::size_t advance(const ProgressCallback& progress) override {
-    const LinePlayer before = *player_;
-    UserLine& line = played_[next_];
-    if (omitted_.empty() && can_inject(line)) checkpoints_.insert_or_assign(next_, before);
-    if (!omitted_.contains(next_) && !player_->play(line, progress)) {
-      has_failed_ = progress.lasts(0, 0);
-      player_ = before;
-      return 1;
-    }
-    if (++next_ == lines_.size() && omitted_.empty()) {
-      has_failed_ = player_->position() != lines_.back().end || !follows(*player_, recorded_, 0);
-      started_ = player_->witness().started();
-    }
-    return player_->position() - before.position() + 1;
-  }
-
-  bool is_done() const override { return has_failed_ || next_ == lines_.size(); }
+  std::size_t next_line() const override { return first_ + played_.size(); }
   bool has_failed() const override { return has_failed_; }
-  const sim::Timeline& timeline() const override { return player_->run().timeline(); }
+  std::span<const explain::LineSteps> steps_of(std::size_t line) const override {
+    return played_[line - first_].steps;
+  }
+  std::size_t end_of(std::size_t line) const override { return played_[line - first_].end; }
+  const sim::Timeline& timeline() const override { return player_.run().timeline(); }
+  const result::RunWitness& witness() const override { return player_.witness(); }
 
-  std::optional<result::ClientResult> result_of(
-      const result::StartedWork& recorded) const override {
-    const auto is_in = [](const UserLine& line, std::size_t step) {
-      return step > line.begin && step <= line.end;
-    };
-    const auto line = std::ranges::find_if(
-        lines_, [&](const UserLine& one) { return is_in(one, recorded.step); });
-    if (line == lines_.end()) return std::nullopt;
-    std::size_t earlier = 0;
-    for (const result::StartedWork& one : started_)
-      earlier += is_in(*line, one.step) && one.step < recorded.step ? 1U : 0U;
-    const UserLine& again = played_[static_cast<std::size_t>(line - lines_.begin())];
-    for (const result::StartedWork& one : player_->witness().started()) {
-      if (is_in(again, one.step) && earlier-- == 0)
-        return result::result_of(one, player_->world(), player_->witness());
+  void play_line() override {
+    if (recorded_.is_canceled || has_failed_) return;
+    LinePlayer before = player_;
+    Played out{.lines = lines_for(next_line())};
+    for (UserLine& line : out.lines) {
+      const Nanos began = player_.world().now();
+      if (!player_.play(line, {std::bind_front(&RecordedLines::goes_on, &recorded_)})) {
+        has_failed_ = !recorded_.is_canceled;
+        player_ = std::move(before);
+        return;
+      }
+      out.steps.push_back({line.begin, line.end, began});
     }
-    return result::ClientResult();
+    out.end = player_.position();
+    recorded_.steps_played += out.end - before.position();
+    if (edit_.empty()) check_line(std::move(before));
+    played_.push_back(std::move(out));
   }
 
- private:
-  static bool can_inject(const UserLine& line) {
-    return line.kind == UserLine::Kind::Fault || line.kind == UserLine::Kind::WaitingFault;
-  }
+  const LinePlayer& player() const { return player_; }
+  // requires: nothing is edited, and the line has been played
+  const LinePlayer& player_before(std::size_t line) const { return checkpoints_[line]; }
 
-  // A `when` strikes in the middle of a later line.
-  std::optional<std::size_t> index_of_fault(std::size_t step) const {
-    std::optional<std::size_t> out;
-    for (std::size_t i = 0; i < lines_.size(); ++i) {
-      const script::FiredFault* fired = fault_of(lines_[i], fired_);
-      if (fired != nullptr && step > fired->at && step <= fired->at + fired->actions) return i;
-      if (can_inject(lines_[i]) && step > lines_[i].begin && step <= lines_[i].end) out = i;
+  // The scenario as far as it has been played. A mark belongs to the branch on which it was made.
+  UserLines lines() const {
+    UserLines out(std::from_range, std::span(recorded_.lines).first(first_));
+    for (const Played& one : played_) {
+      std::ranges::copy_if(one.lines, std::back_inserter(out),
+                           [](const UserLine& line) { return line.kind != UserLine::Kind::Mark; });
     }
     return out;
   }
 
-  // Whether the line does nothing but end faults that are left out. A `heal` may end others too.
-  bool only_repairs_omitted(const UserLine& line) const {
-    const script::FiredFault* fired = fault_of(line, fired_);
-    const std::size_t begin = fired != nullptr ? fired->at : line.begin;
-    const std::size_t end = fired != nullptr ? begin + fired->actions : line.end;
-    bool repairs = false;
-    for (std::size_t step = begin + 1; step <= end; ++step) {
-      if (explain::is_injected_fault(recorded_.action_before(step))) return false;
-      const std::size_t fault = explain::fault_ended_by(recorded_, step);
-      const auto index = fault == 0 ? std::nullopt : index_of_fault(fault);
-      if (fault != 0 && !(index && omitted_.contains(*index))) return false;
-      repairs = repairs || fault != 0;
+ private:
+  struct Played {
+    UserLines lines = {};
+    std::vector<explain::LineSteps> steps = {};
+    std::size_t end = 0;
+  };
+
+  UserLines lines_for(std::size_t index) {
+    const UserLine& own = recorded_.lines[index];
+    const auto edited = edit_.find(index);
+    if (edited == edit_.end()) return {own};
+    UserLines out;
+    for (const std::string& text : edited->second) {
+      const auto line = parse_line(text);
+      has_failed_ = has_failed_ || !line;
+      if (line) out.push_back(*line);
     }
-    return repairs;
+    return out;
   }
 
-  void add_repairs() {
-    for (std::size_t i = omitted_.empty() ? lines_.size() : *omitted_.begin(); i < lines_.size();
-         ++i) {
-      if (can_inject(lines_[i]) && only_repairs_omitted(lines_[i])) omitted_.insert(i);
-    }
+  void check_line(LinePlayer before) {
+    has_failed_ = player_.position() != recorded_.lines[next_line()].end ||
+                  !follows(player_, recorded_.timeline, before.position());
+    checkpoints_.push_back(std::move(before));
   }
 
-  sim::Timeline recorded_;
-  sim::WorldConfig config_;
-  UserLines lines_;
-  std::vector<std::string> labels_;
-  std::vector<script::FiredFault> fired_;
-  // -- from the replay that leaves out nothing
-  std::map<std::size_t, LinePlayer> checkpoints_;  // before each fault's line
-  Sequence<result::StartedWork> started_;
-  // -- the current replay
-  std::set<std::size_t> omitted_;
-  UserLines played_;
-  std::optional<LinePlayer> player_;
-  std::size_t next_ = 0;
+  RecordedLines& recorded_;  // not state
+  LinePlayer player_;
+  explain::ScenarioEdit edit_;
+  std::size_t first_;
+  std::vector<Played> played_;
+  std::vector<LinePlayer> checkpoints_;
   bool has_failed_ = false;
+};
+
+class LineReplays : public explain::ScenarioReplays {
+ public:
+  LineReplays(const EditableScenario& scenario, const script::Interpreter& run,
+              const RowWords& words)
+      : recorded_{run.timeline(), scenario.lines()},
+        unedited_(recorded_, LinePlayer(scenario.config(), LinePlayer::Use::Trial), {}) {
+    const auto fired = run.conditions().fired(run.timeline(), SIZE_MAX);
+    for (const script::FiredFault& one : fired) {
+      for (std::size_t i = 1; i <= one.actions; ++i) fired_lines_[one.at + i] = std::nullopt;
+    }
+    const std::vector<std::string> labels = labels_of(recorded_.lines);
+    for (const UserLine& line : recorded_.lines) {
+      lines_.push_back(described(line, labels[lines_.size()]));
+      const script::FiredFault* fault = fault_of(line, fired);
+      if (fault == nullptr) continue;
+      lines_.back().acts = {fault->at, fault->at + fault->actions};
+      if (words) lines_.back().row.words = words(line, fault->at);
+      for (std::size_t i = 1; i <= fault->actions; ++i)
+        fired_lines_[fault->at + i] = lines_.size() - 1;
+    }
+  }
+
+  std::span<const explain::ReplayedLine> lines() const override { return lines_; }
+
+  std::optional<std::size_t> line_of(std::size_t step) const override {
+    if (const auto fired = fired_lines_.find(step); fired != fired_lines_.end())
+      return fired->second;
+    const auto line = std::ranges::lower_bound(recorded_.lines, step, {}, &UserLine::end);
+    const auto index = static_cast<std::size_t>(line - recorded_.lines.begin());
+    if (index == lines_.size() || !lines_[index].acts.has(step)) return std::nullopt;
+    return index;
+  }
+
+  std::string plain_spelling(std::size_t line) const override {
+    const auto command = command_of(recorded_.lines[line]);
+    return command ? script::to_text(command->body) : recorded_.lines[line].text;
+  }
+
+  explain::EditedRun& unedited() override { return unedited_; }
+
+  // The pointer is never compared.
+  std::shared_ptr<explain::EditedRun> edited(explain::ScenarioEdit edit) override {
+    const LinePlayer& player = unedited_.player_before(edit.begin()->first);
+    last_ = std::make_shared<PlayedLines>(recorded_, player, std::move(edit));
+    return last_;
+  }
+
+  void set_progress(ProgressCallback progress_callback) override {
+    recorded_.progress = std::move(progress_callback);
+    recorded_.is_canceled = false;
+  }
+  std::size_t steps_played() const override { return recorded_.steps_played; }
+
+  const PlayedLines* last() const { return last_.get(); }
+
+ private:
+  explain::ReplayedLine described(const UserLine& line, const std::string& label) const {
+    explain::ReplayedLine out{.row = {label, line.text}, .steps = {line.begin, line.end}};
+    out.is_fault = line.kind == UserLine::Kind::Fault || line.kind == UserLine::Kind::WaitingFault;
+    if (line.kind == UserLine::Kind::Fault || line.kind == UserLine::Kind::Request)
+      out.acts = out.steps;
+    out.picks_event = line.kind == UserLine::Kind::Fault && line.end == line.begin + 1 &&
+                      !narration::is_act_of_people(recorded_.timeline.action_before(line.end));
+    return out;
+  }
+
+  RecordedLines recorded_;
+  std::vector<explain::ReplayedLine> lines_;
+  // The steps of a `when` or of the end of a timed fault are not those of the line during which they come.
+  std::map<std::size_t, std::optional<std::size_t>> fired_lines_;
+  PlayedLines unedited_;
+  std::shared_ptr<PlayedLines> last_;  // never compared
 };
 
 }  // namespace
@@ -140,11 +196,21 @@ class LineReplays : public explain::ScenarioReplays {
 // The pointer is never compared.
 std::shared_ptr<explain::ScenarioReplays> replays_of(EditableScenario& scenario,
                                                      const script::Interpreter& run,
-                                                     const ProgressCallback& progress) {
+                                                     const ProgressCallback& progress,
+                                                     const RowWords& words) {
   // The lines of a lab are its author's, and may give its answer away.
   if (run.is_lab_run() || !scenario.follow(run, progress) || !scenario.refusal().empty())
     return nullptr;
-  return std::make_shared<LineReplays>(scenario, run);
+  return std::make_shared<LineReplays>(scenario, run, words);
+}
+
+void keep_replayed_lines(const explain::ScenarioReplays& replays, EditableScenario& scenario,
+                         script::Interpreter& run) {
+  const PlayedLines* last = static_cast<const LineReplays&>(replays).last();
+  const sim::Timeline& timeline = run.timeline();
+  if (last != nullptr && timeline.at_tip() && last->player().position() == timeline.position() &&
+      follows(last->player(), timeline, 0))
+    scenario.take_lines(run, last->lines(), last->player());
 }
 
 }  // namespace orrery::scenario

@@ -63,6 +63,9 @@ class EditableScenario {
   // Starts a new run from these lines. Errors: those of the first line, or Budget if it was canceled.
   Result<void> open(script::Interpreter& run, UserLines lines, const ProgressCallback& progress);
 
+  // Gives a new branch the lines with which another player has taken the same steps, and that player's pending faults.
+  void take_lines(script::Interpreter& run, UserLines lines, const LinePlayer& player);
+
   // -- Files
   // The lines of a script that repeats the branch step for step, and so fails only at an `expect` or an `always`.
   Result<std::vector<std::string>> script_lines(const script::Interpreter& run,

@@ -218,6 +218,20 @@ Result<std::string> EditableScenario::edit(script::Interpreter& run, UserLines l
   return remark;
 }
 
+void EditableScenario::take_lines(script::Interpreter& run, UserLines lines,
+                                  const LinePlayer& player) {
+  BranchLines& listed = enter_branch(run);
+  // The gap that such a line leaves is filled with the commands that it ran, which have hashes.
+  std::erase_if(lines, [&](const UserLine& line) { return shows_password(line, config_); });
+  give_ids(lines);
+  listed = {.lines = std::move(lines)};
+  BranchOrigins origins;
+  for (sim::BranchId no = 0; no < run.timeline().branches().size(); ++no)
+    origins.push_back({&run, no});
+  origins[branch_] = {&player.run(), 0};
+  run.revive_faults(origins);
+}
+
 void EditableScenario::join_last_edits() {
   Versions& undo = branches_.at(branch_).undo;
   const auto last = undo.back();

@@ -49,7 +49,7 @@ KINDS = all_kinds()
 # What follows this is about a replay.
 CHANGE = re.compile(r"(?:Without (?!--)|With the fix)(?:`[^`]*`|[^,])*,")
 # `without` leaves out one fault or command.
-SEVERAL = re.compile(r"Without (?:both|all of them|the \d|.* and the \w+ that are not needed)")
+SEVERAL = re.compile(r"Without (?:both|all of them|the \d|.* together,|.* and the \w+ that are not needed)")
 
 
 @dataclass(frozen=True)
@@ -141,7 +141,8 @@ def readings(claim: Claim, match: re.Match[str], sentence: Sentence, answer: Ans
     if not sentence.replay:
         raise NoSubject
     replay = replay_of(record, sentence.replay, answer.step, record.console.process)
-    return (Said(record, answer.step, answer, match, moment) for moment in replay.moments())
+    dated = re.search(r"\(as of ([\d.]+) s\)", sentence.text)
+    return (Said(record, answer.step, answer, match, moment) for moment in replay.moments(float(dated[1]) if dated else 0))
 
 
 def verdicts(sentence: Sentence, answer: Answer, record: Record) -> Iterator[tuple[Claim, re.Match[str], bool]]:

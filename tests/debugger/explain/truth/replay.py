@@ -24,12 +24,18 @@ class Replay:
         self.tip = int(tip)
         self.positions = [self.tip]
         if "--to-end" in command and step < run.end:
-            times = [float(one) for one in re.findall(r"^ *\d+ +([\d.]+)s ", self.console.run(f"history {tip}"), re.MULTILINE)]
+            times = self.times()
             later = (run.times[step] + sum(PAUSES[:count]) / 1000 for count in range(len(PAUSES)))
             self.positions = sorted({self.tip, *(bisect.bisect(times, time) for time in later)})
 
-    def moments(self) -> Iterator[Moment]:
-        """From the time of the question on."""
+    def times(self) -> list[float]:
+        history = self.console.run_at(self.tip, f"history {self.tip}", branch=self.branch)
+        return [float(one) for one in re.findall(r"^ *\d+ +([\d.]+)s ", history, re.MULTILINE)]
+
+    def moments(self, as_of: float = 0) -> Iterator[Moment]:
+        """From the time of the question on. A sentence can also name an earlier time, which it has rounded down."""
+        if as_of:
+            yield from (Moment(self, at) for at, time in enumerate(self.times(), 1) if as_of <= time < as_of + 0.1)
         yield from (Moment(self, at) for at in self.positions)
         while self.pauses:
             output = self.console.run_at(self.positions[-1], f"run {self.pauses.pop(0)}ms", "print steps", branch=self.branch)

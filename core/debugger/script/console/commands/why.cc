@@ -91,11 +91,8 @@ std::string indented_answer(const explain::WhyAnswer& answer) {
 }
 
 Result<explain::WhyAnswer> tested_answer(Interpreter& on, explain::WhyQuestion question) {
-  explain::WhyOptions options = why_options(on);
-  if (holds_alternative<explain::ResultOutcome>(question.outcome))
-    options.scenario = on.scenario_replays();
-  explain::WhyAnswer answer =
-      explain::answer_why(on.timeline(), std::move(question), options, on.progress_callback());
+  explain::WhyAnswer answer = explain::answer_why(on.timeline(), std::move(question),
+                                                  why_options(on), on.progress_callback());
   if (!answer.is_complete) return on.stopped();
   add_program_lines(on, answer);
   return answer;
@@ -367,7 +364,8 @@ Result<void> go_to_next_event(Interpreter& on) {
 explain::WhyOptions why_options(const Interpreter& run) {
   return {.programs = run.programs(),
           .finds_faulty_line = !run.in_lab(),
-          .tries_remedies = !run.in_lab()};
+          .tries_remedies = !run.in_lab(),
+          .scenario = run.scenario_replays()};
 }
 
 Result<void> why_command(Interpreter& on, const Arguments& arguments) {
@@ -386,11 +384,9 @@ Result<void> without_command(Interpreter& on, const Arguments& arguments) {
   const std::size_t step = arguments.count("N", position);
   explain::WhatIfOptions options{.programs = on.programs(),
                                  .progress_callback = on.progress_callback()};
-  if (arguments.is_on("--to-end")) {
-    options.scenario = on.scenario_replays();
-  } else {
-    options.end = position;
-  }
+  if (!arguments.is_on("--to-end")) options.end = position;
+  // Right after the step, there is nothing to play again.
+  if (!options.end || step < position) options.scenario = on.scenario_replays();
   if (arguments.has("--fix") && on.in_lab()) {
     return fail(Errc::Unsupported,
                 "--fix is not available in a lab, where finding the flaw is the task");

@@ -1,6 +1,7 @@
 """Checks, without a build, that the projects and the tutorial fit the source, and how a working copy is made."""
 
 import fnmatch
+import os
 import re
 import shutil
 import subprocess
@@ -8,6 +9,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -18,6 +20,7 @@ from memory_errors import describe_memory_error  # noqa: E402
 from mistakes import MISTAKES  # noqa: E402
 from project import ProjectError, project_names, read_project, saved_text  # noqa: E402
 from stage_checks import Case, Checker, cases_of, run_limited  # noqa: E402
+from submission import task_limit  # noqa: E402
 from tutorial import blocks, edited  # noqa: E402
 from working_copy import emptied_files, functions_by_file  # noqa: E402
 
@@ -177,6 +180,19 @@ class WorkingCopy(unittest.TestCase):
             self.assertIn("has your own changes", run(*check, submission).stderr)
             (submission / manifest).write_text("[project]\n")
             self.assertIn("another edition", run(*check, submission).stderr)
+
+    def test_a_submission_gets_none_of_the_teachers_variables_and_a_limit_on_processes(self):
+        with tempfile.TemporaryDirectory() as scratch:
+            copy, submission = Path(scratch) / "copy", Path(scratch) / "submission"
+            start("mvcc", copy)
+            # In place of the compiler, this shows what the submission's build and tests inherit.
+            script = 'echo FAILED: a.o; echo "token=$COURSE_TOKEN compiler=$CXX processes=$(ulimit -H -u)"; exit 1'
+            (copy / "labs/projects/build").write_text(f"#!/usr/bin/env bash\n{script}\n")
+            shutil.copytree(copy / "core/cluster/mvcc", submission / "core/cluster/mvcc")
+            with mock.patch.dict(os.environ, COURSE_TOKEN="made-up", CXX="my-compiler"):
+                printed = run(copy / "labs/projects/check", "--submission", submission, "1").stdout
+            self.assertIn("token= compiler=my-compiler", printed)
+            self.assertLess(int(re.findall(r"processes=(\d+)", printed)[0]), task_limit() + 1000)
 
     def test_wrong_use_says_what_would_be_right(self):
         self.assertIn("the projects are: leases-auth, mvcc, watch", start("raft").stderr)

@@ -447,7 +447,10 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   }
   if (!cleared.empty() && !has_verdicts) {
     // If any two of three crashes take the quorum, the third one is as much a cause as those that were named.
-    const bool may_be_spare = !findings.comparison.with_role(FaultRole::Substitute).empty();
+    // And a line that is repeated later is a cause here, though its twin does the same once it is left out.
+    const bool may_be_spare =
+        !findings.comparison.with_role(FaultRole::Substitute).empty() ||
+        std::ranges::any_of(cleared, [](const Intervention& one) { return !one.place.empty(); });
     answer.notes.push_back(
         may_be_spare ? text("The outcome is also the same without {}.", listed(cleared))
                      : text("Not a cause: {}. The outcome is the same without {}.", listed(cleared),

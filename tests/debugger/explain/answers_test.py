@@ -47,6 +47,13 @@ class Causes(unittest.TestCase):
         self.assertEqual(set(roles(reply).values()), {"substitute"})
         self.assertEqual(reply["result_without_faults"], "OK")
 
+    def test_a_fault_is_not_cleared_because_an_idle_twin_would_take_its_place(self):
+        faults = "partition n1 for 6s --silent; run 800ms; crash n3; run 700ms; crash n3; run 1600ms"
+        edit = json.dumps("\n".join(f"settle; {faults}".split("; ")))
+        said = after(f"cluster 3; scenario insert 2 {edit}", "why leader")
+        self.assertIn("n3 is down", said)
+        self.assertIn("The outcome is also the same without `crash n3` in line 5.", said)
+
     def test_a_fault_goes_with_its_restart(self):
         reply = answer(f"{SETTLED}; put a 1; crash n1; put a 2 --endpoints=n3; restart n1; get a", "request")
         self.assertEqual(roles(reply), {"crash n1": "irrelevant"})

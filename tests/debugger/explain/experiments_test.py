@@ -176,7 +176,7 @@ class Checker:
         """Only the state of a lease or a key lasts until the script's end."""
         # A frozen or partitioned member still has a key that the cluster has deleted, so ask the one that is furthest.
         term = 'any m: m.status == up and m.exists("k") and (all o: o.status != up or o.applied <= m.applied)'
-        notes = [note for note in answer["notes"] if note.startswith("Not a cause")]
+        notes = [note for note in answer["notes"] if note.startswith(("Not a cause", "The outcome is also the same"))]
         if not re.search(r"Why (did|does) lease L1|Why .*\bk\b", answer["question"]) or "k v" not in "".join(self.lines):
             return
         for name in re.findall(r"`[^`]*`(?: in line \d+)?", " ".join(notes)):

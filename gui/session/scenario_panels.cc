@@ -20,6 +20,14 @@ void crash_in_compaction(Controller& run, const PanelAction& action) {
                     static_cast<std::int64_t>(action.number("revision").value_or(0)));
 }
 
+bool is_of_lines(const PanelAction& action) {
+  return action.panel == kScenarioPanel && action.verb != "keep" && action.verb != "discard";
+}
+
+bool opens_or_closes_lines(const PanelAction& action) {
+  return action.panel == kScenarioPanel && (action.verb == "open" || action.verb == "close");
+}
+
 }  // namespace
 
 bool ScenarioPanels::is_offered() const {
@@ -133,8 +141,6 @@ bool ScenarioPanels::escape() {
 void ScenarioPanels::apply(std::string_view action) {
   // It owns its words, since they may be those of a model that the action replaces.
   const PanelAction parsed = parse_panel_action(action);
-  const bool is_of_lines =
-      parsed.panel == kScenarioPanel && parsed.verb != "keep" && parsed.verb != "discard";
   if (parsed.panel != kScenarioPanel && parsed.panel != kOutcomesPanel) return;
   if (parsed.verb.empty() || host_.is_busy()) return;
   if (parsed.verb == "crash") return crash_in_compaction(host_, parsed);
@@ -145,11 +151,11 @@ void ScenarioPanels::apply(std::string_view action) {
   if (action == kFindOutcomeAction) {
     apply("outcomes open");
     if (map_model().menu != "find") apply("outcomes menu find");
-  } else if (is_of_lines && (parsed.verb == "open" || parsed.verb == "close")) {
+  } else if (opens_or_closes_lines(parsed)) {
     host_.document().shows_scenario = parsed.verb == "open";
     if (parsed.verb == "close") map_->hide();
   } else if (catch_up(SIZE_MAX)) {
-    is_of_lines ? lines_.apply(parsed) : map_->apply(parsed);
+    is_of_lines(parsed) ? lines_.apply(parsed) : map_->apply(parsed);
     if (shows_lines()) catch_up(kStepsWitnessedAtOnce);
   }
   if (host_.stand() != before) looked_at_ = host_.stand();

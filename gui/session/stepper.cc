@@ -51,9 +51,10 @@ SteppedView Stepper::shown(scene::ChangeView view) const {
 bool Stepper::step_in_view(scene::ChangeView view) {
   if (host_.is_busy()) return false;
   const std::size_t steps = steps_to_next_change(host_.timeline(), shown(view));
-  if (steps == 0)
+  if (steps == 0) {
     return host_.transcript().refuse(
         "Nothing is about to change in this view. Send a request or inject a fault.");
+  }
   const std::size_t recorded = std::min(steps, host_.branch().length() - host_.position());
   return (recorded == 0 || host_.execute(text("forward {}", recorded))) &&
          (recorded == steps || host_.execute(text("step {}", steps - recorded)));

@@ -38,7 +38,7 @@ bool changes_view_of_member(const narration::StepScene& step, ChangeView view) {
     case ChangeView::Revisions: return drawn_of_store(*step.was) != drawn_of_store(*step.is);
     case ChangeView::Watchers:
       return was.watchers().size() != is.watchers().size() ||
-             (is.watchers().size() > 0 &&
+             (!is.watchers().empty() &&
               step.was->store.compact_revision() != step.is->store.compact_revision());
     case ChangeView::Tree: break;
   }

@@ -57,9 +57,8 @@ void save_settings(MainWindow& window, bool started_with_large_view) {
   if (shell.has_one_large_view != started_with_large_view)
     settings.setValue(u"large_view"_s, shell.has_one_large_view);
   const auto mode = window.appearance().chosen_mode();
-  settings.setValue(u"colors"_s, !mode                       ? u"system"_s
-                                 : mode == Theme::Mode::Dark ? u"dark"_s
-                                                             : u"light"_s);
+  const QString chosen = mode == Theme::Mode::Dark ? u"dark"_s : u"light"_s;
+  settings.setValue(u"colors"_s, mode ? chosen : u"system"_s);
   settings.setValue(u"scale"_s, window.appearance().text_percent());
   settings.setValue(u"detail"_s,
                     static_cast<int>(window.controls().granularity(WindowView::Debugger)));

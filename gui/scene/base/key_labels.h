@@ -1,6 +1,6 @@
 // Turns keys and ranges into labels that fit a column and still tell them apart. The prefix that all
-// visible keys share is stripped, long labels lose whole directories or else their middle, and labels that would then be
-// equal show the place where they differ.
+// visible keys share is stripped, long labels lose whole directories or else their middle, and labels that would
+// then be equal show the place where they differ.
 #pragma once
 
 #include <string>

@@ -29,7 +29,7 @@ struct ViewState {
   // The first row and column shown. While they are unset, the view follows the last step.
   std::optional<std::int64_t> row = {};
   std::optional<std::int64_t> column = {};
-  // How many moves of the last change, or nodes of the lookup, are shown. While it is unset, the view shows their result.
+  // How many moves of the last change, or nodes of the lookup, are shown; unset = their result.
   std::optional<std::size_t> move = {};
   Framing drawn = {};  // of the last picture
   Framing held = {};   // of the last picture before the step that led here

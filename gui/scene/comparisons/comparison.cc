@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "gui/scene/base/memo.h"
-#include "gui/scene/comparisons/traced_step.h"
+#include "gui/scene/comparisons/comparing_step.h"
 #include "sim/replay.h"
 
 namespace orrery::scene {
@@ -26,21 +26,21 @@ const std::int64_t* find_recorded_operand(const GuardRecord& condition, std::str
 
 }  // namespace
 
-TracedStep::TracedStep(const narration::StepScene& step)
+ComparingStep::ComparingStep(const narration::StepScene& step)
     : StepScene(step), conditions(before.explain(action).guards) {}
 
-const GuardRecord* TracedStep::last_of(SafetyRule rule) const {
+const GuardRecord* ComparingStep::last_of(SafetyRule rule) const {
   return last_condition(conditions, [&](const GuardRecord& one) { return one.rule == rule; });
 }
 
-const GuardRecord* TracedStep::last_with(std::string_view operand) const {
+const GuardRecord* ComparingStep::last_with(std::string_view operand) const {
   return last_condition(conditions, [&](const GuardRecord& one) {
     return find_recorded_operand(one, operand) != nullptr;
   });
 }
 
-Comparison TracedStep::comparison(ChangeView view, Comparison::Detail detail, bool held,
-                                  const GuardRecord* condition) const {
+Comparison ComparingStep::comparison(ChangeView view, Comparison::Detail detail, bool held,
+                                     const GuardRecord* condition) const {
   Comparison out{.detail = std::move(detail), .view = view, .member = member, .held = held};
   if (condition == nullptr) return out;
   out.is_rule_off = condition->ignored;
@@ -65,7 +65,7 @@ std::optional<Comparison> comparison_of_step(const sim::World& before, const sim
   const narration::StepScene step(before, action, after);
   const bool runs_code = step.lane != nullptr || step.is_arrival();
   if (!step.runs() || !runs_code || sim::reads_large_store(before, action)) return std::nullopt;
-  const TracedStep traced(step);
+  const ComparingStep traced(step);
   return find_log_comparison(traced)
       .or_else([&] { return find_store_comparison(traced); })
       .or_else([&] { return find_watch_comparison(traced); });

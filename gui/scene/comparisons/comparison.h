@@ -17,7 +17,7 @@
 
 namespace orrery::scene {
 
-// -- Raft logs. `held` says that the leader commits, the vote is granted, the entries are accepted, or the read goes on.
+// -- Raft logs. `held` says that the leader commits, the vote or the entries are accepted, or the read goes on.
 
 struct CommitCount {
   raft::EntryId entry = {};

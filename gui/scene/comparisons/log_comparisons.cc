@@ -1,12 +1,12 @@
 // Finds the comparisons that the view Raft logs draws.
 #include "explain/narration/sentence_conditions.h"
-#include "gui/scene/comparisons/traced_step.h"
+#include "gui/scene/comparisons/comparing_step.h"
 
 namespace orrery::scene {
 namespace {
 
 // Without a majority, the entry in question is the first that is not committed.
-std::optional<Comparison> find_commit_count(const TracedStep& step) {
+std::optional<Comparison> find_commit_count(const ComparingStep& step) {
   const GuardRecord* majority = step.last_with("on_majority");
   const raft::ProgressMap* progress = step.is->raft.progress();
   if (majority == nullptr || progress == nullptr) return std::nullopt;
@@ -28,7 +28,7 @@ std::optional<Comparison> find_commit_count(const TracedStep& step) {
                          own_term != nullptr ? own_term : majority);
 }
 
-std::optional<Comparison> find_vote(const TracedStep& step) {
+std::optional<Comparison> find_vote(const ComparingStep& step) {
   const GuardRecord* is_free = step.last_of(SafetyRule::OneVotePerTerm);
   const GuardRecord* logs = step.last_of(SafetyRule::ElectionRestriction);
   if (is_free == nullptr || logs == nullptr || step.raft_message == nullptr) return std::nullopt;
@@ -52,7 +52,7 @@ std::optional<Comparison> find_vote(const TracedStep& step) {
   return step.comparison(ChangeView::Logs, last, is_granted, logs);
 }
 
-std::optional<Comparison> find_consistency_check(const TracedStep& step) {
+std::optional<Comparison> find_consistency_check(const ComparingStep& step) {
   const GuardRecord* matches = step.last_of(SafetyRule::LogConsistencyCheck);
   const raftpb::Message* append = step.arrived(raftpb::MessageType::App);
   if (matches == nullptr || append == nullptr) return std::nullopt;
@@ -68,7 +68,7 @@ std::optional<Comparison> find_consistency_check(const TracedStep& step) {
   return step.comparison(ChangeView::Logs, check, accepts, matches);
 }
 
-std::optional<Comparison> find_read_confirmations(const TracedStep& step) {
+std::optional<Comparison> find_read_confirmations(const ComparingStep& step) {
   const GuardRecord* quorum = step.last_of(SafetyRule::ReadIndexQuorum);
   if (quorum == nullptr) return std::nullopt;
   const ReadConfirmations acks{
@@ -80,7 +80,7 @@ std::optional<Comparison> find_read_confirmations(const TracedStep& step) {
   return step.comparison(ChangeView::Logs, acks, quorum->held || quorum->ignored, quorum);
 }
 
-std::optional<Comparison> find_read_index_wait(const TracedStep& step) {
+std::optional<Comparison> find_read_index_wait(const ComparingStep& step) {
   using Phase = server::ReadLane::Phase;
   if (!step.on_lane(server::LaneKind::Read) || step.was->read.error) return std::nullopt;
   const server::ReadLane& lane = step.is->read;
@@ -97,7 +97,7 @@ std::optional<Comparison> find_read_index_wait(const TracedStep& step) {
 
 }  // namespace
 
-std::optional<Comparison> find_log_comparison(const TracedStep& step) {
+std::optional<Comparison> find_log_comparison(const ComparingStep& step) {
   for (const auto find : {find_vote, find_consistency_check, find_commit_count,
                           find_read_confirmations, find_read_index_wait}) {
     if (auto found = find(step)) return found;

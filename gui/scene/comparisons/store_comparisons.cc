@@ -1,13 +1,13 @@
 // Finds the comparisons that the view Revisions draws.
 #include "explain/narration/compare_operand.h"
 #include "explain/narration/sentence_conditions.h"
-#include "gui/scene/comparisons/traced_step.h"
+#include "gui/scene/comparisons/comparing_step.h"
 #include "gui/scene/queries/entry_effects.h"
 
 namespace orrery::scene {
 namespace {
 
-std::optional<Comparison> comparison_of_read(const TracedStep& step,
+std::optional<Comparison> comparison_of_read(const ComparingStep& step,
                                              const narration::RevisionRead& read) {
   const GuardRecord* history = step.last_of(SafetyRule::RejectCompactedRead);
   if (history != nullptr && !history->held) {
@@ -37,7 +37,7 @@ std::optional<Comparison> comparison_of_read(const TracedStep& step,
 }
 
 // Of compares that all hold, the first is shown.
-std::optional<Comparison> find_passed_compare(const TracedStep& step) {
+std::optional<Comparison> find_passed_compare(const ComparingStep& step) {
   const server::ApplyLane& lane = step.was->apply;
   const raftpb::Entry* entry = narration::current_entry(lane);
   if (!step.on_lane(server::LaneKind::Apply) || entry == nullptr ||
@@ -55,7 +55,7 @@ std::optional<Comparison> find_passed_compare(const TracedStep& step) {
   return step.comparison(ChangeView::Revisions, compare, true, holds);
 }
 
-std::optional<Comparison> find_survivors(const TracedStep& step) {
+std::optional<Comparison> find_survivors(const ComparingStep& step) {
   const auto& was = step.was->compact.jobs;
   const auto& is = step.is->compact.jobs;
   if (!step.on_lane(server::LaneKind::Compact) || was.empty() || is.empty() ||
@@ -73,7 +73,7 @@ std::optional<Comparison> find_survivors(const TracedStep& step) {
 
 }  // namespace
 
-std::optional<Comparison> find_store_comparison(const TracedStep& step) {
+std::optional<Comparison> find_store_comparison(const ComparingStep& step) {
   for (const narration::StateChange& change :
        narration::find_changes(step.before, step.action, step.after)) {
     if (const auto* read = change.as<narration::RevisionRead>())

@@ -4,13 +4,13 @@
 
 #include "explain/narration/watcher_owners.h"
 #include "gui/scene/changes/tree_nodes.h"
-#include "gui/scene/comparisons/traced_step.h"
+#include "gui/scene/comparisons/comparing_step.h"
 #include "sim/student_function.h"
 
 namespace orrery::scene {
 namespace {
 
-Comparison comparison_of_watcher(const TracedStep& step, watch::WatcherKey who,
+Comparison comparison_of_watcher(const ComparingStep& step, watch::WatcherKey who,
                                  Comparison::Detail detail, bool held,
                                  const GuardRecord* condition) {
   Comparison out = step.comparison(ChangeView::Watchers, std::move(detail), held, condition);
@@ -19,12 +19,12 @@ Comparison comparison_of_watcher(const TracedStep& step, watch::WatcherKey who,
   return out;
 }
 
-bool is_placed(const TracedStep& step, watch::WatcherKey who, watch::Place place) {
+bool is_placed(const ComparingStep& step, watch::WatcherKey who, watch::Place place) {
   const watch::Watcher* watcher = step.is->watches.find(who);
   return watcher != nullptr && watcher->place == place;
 }
 
-std::optional<Comparison> find_watcher_start(const TracedStep& step) {
+std::optional<Comparison> find_watcher_start(const ComparingStep& step) {
   const GuardRecord* starts = step.last_of(SafetyRule::WatchReplaysHistory);
   if (starts == nullptr || signed_operand(*starts, "start_revision") == 0) return std::nullopt;
   const WatcherStart start{signed_operand(*starts, "start_revision"),
@@ -40,7 +40,7 @@ std::optional<Comparison> find_watcher_start(const TracedStep& step) {
 }
 
 // A round tests each of its watchers in their order. The first that it sets aside is the news.
-std::optional<Comparison> find_history_need(const TracedStep& step) {
+std::optional<Comparison> find_history_need(const ComparingStep& step) {
   const GuardRecord* tested = nullptr;
   for (const GuardRecord& one : step.conditions) {
     if (one.rule != SafetyRule::CancelCompactedWatch) continue;
@@ -57,7 +57,7 @@ std::optional<Comparison> find_history_need(const TracedStep& step) {
   return std::nullopt;
 }
 
-std::optional<Comparison> comparison_of_send(const TracedStep& step, watch::WatcherKey who) {
+std::optional<Comparison> comparison_of_send(const ComparingStep& step, watch::WatcherKey who) {
   const GuardRecord* room = step.last_with("channel.slots()");
   if (room == nullptr || step.is->watches.find(who) == nullptr) return std::nullopt;
   const ChannelRoom slots{unsigned_operand(*room, "channel.used()"),
@@ -65,7 +65,7 @@ std::optional<Comparison> comparison_of_send(const TracedStep& step, watch::Watc
   return comparison_of_watcher(step, who, slots, room->held, room);
 }
 
-std::optional<Comparison> find_in_sync_round(const TracedStep& step) {
+std::optional<Comparison> find_in_sync_round(const ComparingStep& step) {
   if (step.was->sync.phase != server::SyncLane::Phase::Send) return find_history_need(step);
   const watch::SyncRound& round = step.was->sync.round;
   const watch::WatcherKey who =
@@ -82,7 +82,7 @@ std::optional<Comparison> find_in_sync_round(const TracedStep& step) {
   return comparison_of_send(step, who);
 }
 
-std::optional<Comparison> find_in_victim_round(const TracedStep& step) {
+std::optional<Comparison> find_in_victim_round(const ComparingStep& step) {
   const watch::VictimRound& round = step.was->victims.round;
   if (step.was->victims.phase == server::VictimLane::Phase::Retry)
     return comparison_of_send(step, round.to_try.begin()->first);
@@ -100,10 +100,10 @@ std::optional<Comparison> find_in_victim_round(const TracedStep& step) {
 }
 
 // The tree's own search makes the decisions again, with the student's function if there is one.
-std::optional<Comparison> find_range_lookup(const TracedStep& step) {
+std::optional<Comparison> find_range_lookup(const ComparingStep& step) {
   const RangeTree& tree = step.was->watches.synced().ranges();
   const Sequence<mvccpb::KeyValue>& changes = step.was->apply.cursor.txn.changes;
-  if (tree.size() == 0 || changes.empty()) return std::nullopt;
+  if (tree.empty() || changes.empty()) return std::nullopt;
   const sim::FunctionScope with_student_function(step.before);
   const std::vector<RangeTree::Look> looks = tree.looks_of_stab(changes.front().key);
   RangeLookupCount count{
@@ -123,7 +123,7 @@ std::optional<Comparison> find_range_lookup(const TracedStep& step) {
 
 }  // namespace
 
-std::optional<Comparison> find_watch_comparison(const TracedStep& step) {
+std::optional<Comparison> find_watch_comparison(const ComparingStep& step) {
   using server::LaneKind;
   if (step.on_lane(LaneKind::StreamRecv)) return find_watcher_start(step);
   if (step.on_lane(LaneKind::SyncWatchers)) return find_in_sync_round(step);

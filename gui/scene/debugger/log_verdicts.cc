@@ -232,6 +232,12 @@ class LogVerdictPainter {
             ""};
   }
 
+  // The term matters only once a majority has the entry.
+  static std::string term_suffix(const CommitCount& count) {
+    if (count.copies < majority_of(count.voters)) return {};
+    return count.entry.term == count.leader_term ? ", own term" : ", old term";
+  }
+
   void draw_count(const Rect& at, const CommitCount& count, bool is_committed, bool is_subject) {
     const bool has_majority = count.copies >= majority_of(count.voters);
     const bool is_old = has_majority && count.entry.term != count.leader_term;
@@ -249,8 +255,7 @@ class LogVerdictPainter {
       write_fitting(line_of(at, 1), {"on " + share, brief, ""}, ink, face, Align::Centre);
       if (!is_settled) write_fitting(line_of(at, 2), verdict, ink, face, Align::Centre);
     } else if (!is_settled || !has_dots) {
-      const std::string term = is_old ? ", old term" : ", own term";
-      const std::string more = has_majority && !is_settled ? term : "";
+      const std::string more = is_settled ? "" : term_suffix(count);
       write_fitting(at, {share + more, brief + more, share, brief, ""}, ink, face, Align::Centre);
     }
     canvas_.picture().item(

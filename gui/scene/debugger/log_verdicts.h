@@ -1,5 +1,5 @@
-// Draws the strip below the Raft logs, which shows what decides the next step: the copies that the leader counts of each
-// entry, or else the two sides of a vote, of a consistency check or of a read's wait.
+// Draws the strip below the Raft logs, which shows what decides the next step: the copies that the leader counts of
+// each entry, or else the two sides of a vote, of a consistency check or of a read's wait.
 #pragma once
 
 #include "gui/scene/base/canvas.h"

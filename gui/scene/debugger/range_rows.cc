@@ -104,7 +104,7 @@ class RangeRowPainter {
   }
 
   void draw_whisker(double from, double to, double y, Color color) {
-    canvas_.picture().line({from, y}, {to, y}, color, 1, true);
+    if (from < to) canvas_.picture().line({from, y}, {to, y}, color, 1, true);
     canvas_.picture().line({to, y - px(5)}, {to, y + px(5)}, color, 2);
   }
 
@@ -116,15 +116,17 @@ class RangeRowPainter {
       return {has_lookup() && !is_due ? "not visited" : "", ""};
     }
     const bool is_beyond_max = !before_end(lookup_.key, max_of(row));
-    if (look->left_alone && is_beyond_max)
+    if (look->left_alone && is_beyond_max) {
       return {"max \u2264 key: its whole subtree is skipped", "max \u2264 key: skipped",
               "max \u2264 key", ""};
+    }
     if (row.is_fold) return {"searched", ""};
     if (look->hit) return {"contains the key", "contains it", "match", ""};
     const Interval& range = nodes_[row.node].entry->range;
-    if (lookup_.key < range.begin)
-      return {"begins after the key, as all to its right do", "begins after the key", "start > key",
+    if (lookup_.key < range.begin) {
+      return {"begins after the key: nothing further right", "begins after the key", "start > key",
               ""};
+    }
     if (range.holds(lookup_.key)) return {"not reported", ""};
     if (is_beyond_max) return {"ends before the key", ""};
     return {"ends before the key, but its max is beyond", "no match, but max > key", "max > key",
@@ -162,9 +164,10 @@ class RangeRowPainter {
     const Rect words = cell(bars_.right() + px(10), line.right());
     canvas_.write(words, canvas_.fitting(verdict, words.width() - 1, Face::Small),
                   is_hit ? Color::Accent : Color::Muted, Face::Small);
-    if (!verdict.front().empty())
+    if (!verdict.front().empty()) {
       canvas_.picture().item(
           {.area = line, .name = text("The bar of {}: {}", row.label, verdict.front())});
+    }
   }
 
   void draw_header(BytesView prefix) {

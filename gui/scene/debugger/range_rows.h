@@ -1,5 +1,5 @@
-// Draws the nodes of an interval tree as rows in key order: each range as a bar, a whisker to its subtree's max, and the
-// key of the lookup as one line across them all.
+// Draws the nodes of an interval tree as rows in key order: each range as a bar, a whisker to its subtree's max, and
+// the key of the lookup as one line across them all.
 #pragma once
 
 #include <cstddef>

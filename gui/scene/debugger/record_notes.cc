@@ -28,8 +28,8 @@ bool is_dropped(const KeyRecord& record) {
 }  // namespace
 
 void draw_record_note(Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid,
-                      std::size_t row, std::int64_t revision, std::vector<std::string> labels,
-                      Color color) {
+                      std::size_t row, std::int64_t revision, RecordNote note) {
+  auto& [labels, color] = note;
   labels.emplace_back();
   const double x = grid.x_of(window, revision);
   const double middle = grid.top + grid.pitch * (static_cast<double>(row) + 0.5);
@@ -84,9 +84,9 @@ void draw_compaction_notes(Canvas& canvas, const RevisionWindow& window, const R
   for (std::size_t i = 0; i < window.rows().size(); ++i) {
     const KeyLine& row = window.rows()[i];
     const auto note = [&](const KeyRecord& record) {
-      draw_record_note(canvas, window, grid, i, record.revision,
-                       compaction_note(window, row, record),
-                       is_dropped(record) ? Color::Muted : Color::Good);
+      draw_record_note(
+          canvas, window, grid, i, record.revision,
+          {compaction_note(window, row, record), is_dropped(record) ? Color::Muted : Color::Good});
     };
     if (row.earlier && grid.first_left > grid.left) note(*row.earlier);
     for (const auto& [revision, record] : row.records) note(record);

@@ -1,4 +1,4 @@
-// Writes a few words at the records of the Revisions view: why a read takes one, and why a compaction keeps or drops it.
+// Writes a few words at the records of Revisions: why a read takes one, and why a compaction keeps or drops it.
 #pragma once
 
 #include <string>
@@ -12,10 +12,14 @@ namespace orrery::scene {
 inline constexpr double kRecordBox = 22;
 inline constexpr double kRowWithNote = 44;
 
-// Writes the first label that fits below the record, or else beside it. Labels are longest first.
+struct RecordNote {
+  std::vector<std::string> labels;  // longest first
+  Color color = Color::Muted;
+};
+
+// Writes the first label that fits below the record, or else beside it.
 void draw_record_note(Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid,
-                      std::size_t row, std::int64_t revision, std::vector<std::string> labels,
-                      Color color);
+                      std::size_t row, std::int64_t revision, RecordNote note);
 
 // Empty if no compaction concerns the record. The words describe the key's history, and the outcome is the record's
 // state, so a reason is left out where a bug or a student's function has decided otherwise.

@@ -104,10 +104,10 @@ class RevisionMarker {
     if (grid_.pitch < canvas_.px(kRowWithNote)) return;
     draw_record_note(
         canvas_, window_, grid_, index, seen->revision,
-        seen->revision < window_.first()
-            ? std::vector{text("revision {}", seen->revision), text("rev {}", seen->revision)}
-            : std::vector{text("the last up to {}", revision), text("last by {}", revision)},
-        Color::Accent);
+        {seen->revision < window_.first()
+             ? std::vector{text("revision {}", seen->revision), text("rev {}", seen->revision)}
+             : std::vector{text("the last up to {}", revision), text("last by {}", revision)},
+         Color::Accent});
   }
 
   void draw_compare(const narration::CompareFailed& failed, Color color) {

@@ -105,9 +105,10 @@ std::string compare_node_with_key(const TreeNode& node, const Blob& key) {
   if (range.holds(key)) return text("{} contains {}.", name, sought);
   if (key < range.begin)
     return text("{} begins after {}, and so does every range to its right.", name, sought);
-  if (!before_end(key, node.place.largest_end))
+  if (!before_end(key, node.place.largest_end)) {
     return text("The max of {} is {}, so every range in its subtree ends before {}.", name, max,
                 sought);
+  }
   return text("{} ends before {}, but its max is {}, so a range below it may not.", name, sought,
               max);
 }

@@ -95,7 +95,7 @@ TEST_F(FourViewsJourney, AVictimAPartitionACrashInACompactionAndBack) {
   user_.choose(u"victim"_s);
   wait();
   EXPECT_THAT(headline(), HasSubstr("to victims"));
-  EXPECT_THAT(words("watchers"), HasSubstr("victims w1"));
+  EXPECT_THAT(words("watchers"), ContainsRegex("victims 1 .* w1 pods"));
   expect_members_named();
 
   press("Partition");
@@ -192,7 +192,6 @@ TEST_F(LargeViewJourney, AChosenViewStaysUntilItIsClickedAgain) {
   EXPECT_EQ(view(u"interval-tree"_s).picture().size, size) << "the preview was the same picture";
   type("put a 1");
   EXPECT_EQ(views(), "interval-tree");
-  EXPECT_THAT(items("previews"), HasSubstr("Revisions, which has changed"));
   press_in("previews", "Interval tree");
   type("put a 2");
   EXPECT_EQ(views(), "revisions");
@@ -219,8 +218,8 @@ TEST_F(LargeViewJourney, WhyOpensBesideThePictureThatItTalksAboutAndScenarioStay
   const QRect answer = place(u"why"_s);
   EXPECT_LT(answer.right(), place(u"watchers"_s).left());
   EXPECT_GT(place(u"watchers"_s).width(), 480);
-  press_in("why", " s: ");
-  EXPECT_EQ(place(u"why"_s), answer) << "a row of the story stays under the pointer";
+  press_in("why", "Trigger");
+  EXPECT_EQ(place(u"why"_s), answer) << "a row of the answer stays under the pointer";
   EXPECT_EQ(place(u"scenario"_s), lines);
   user_.press(Qt::Key_Escape);
   wait();

@@ -64,8 +64,10 @@ TEST_F(Workspace, APanelIsMaximizedAndRestored) {
 TEST_F(Workspace, TheViewsFitTheirPanelsAgainAfterWhyHasHadTheirPlace) {
   run({"until leader != none", "watch a --prefix", "put a 1"});
   click(shell().headline()->why());
-  ASSERT_TRUE(view(u"previews"_s).isVisible());
-  view(u"previews"_s).grab();
+  ASSERT_EQ(std::ranges::count_if(kFourViews,
+                                  [&](const QString& name) { return view(name).isVisible(); }),
+            1);
+  window().grab();
   click(shell().headline()->why());
   for (const QString& name : kFourViews)
     EXPECT_EQ(view(name).viewport()->size(), view(name).size()) << name.toStdString();

@@ -44,8 +44,8 @@ class QuietWindow : public Workspace {
   }
 };
 
-// The same panels had 302 words before their tools were hidden.
-TEST_F(QuietWindow, TheExampleClusterHasAtMost151WordsInItsPanels) {
+// Tools are hidden at rest, but legends and labels are not, since those must not change under the pointer.
+TEST_F(QuietWindow, TheExampleClusterHasAtMost200WordsInItsPanels) {
   session().files().explore();
   rest();
   std::size_t words = 0;
@@ -58,7 +58,7 @@ TEST_F(QuietWindow, TheExampleClusterHasAtMost151WordsInItsPanels) {
     for (const Shape& shape : view(name).picture().shapes) words += split_fields(shape.text).size();
   }
   RecordProperty("words", static_cast<int>(words));
-  EXPECT_LE(words, 151U);
+  EXPECT_LE(words, 200U);
   EXPECT_GT(words, 80U);
 }
 

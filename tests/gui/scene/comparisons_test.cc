@@ -256,8 +256,8 @@ TEST(Comparisons, AgreeWithTheWorldsAroundTheirStepAndAreDrawn) {
       const std::optional<Comparison> found = comparison_of_step(before, action, world);
       if (!found) continue;
       const std::pair kind(found->detail.index(), found->held);
-      if (++checked[kind] > kChecksOfAKind && checked[kind] % 16 != 0 && !found->is_rule_off)
-        continue;
+      const int count = ++checked[kind];
+      if (count > kChecksOfAKind && count % 16 != 0 && !found->is_rule_off) continue;
       SCOPED_TRACE(text("seed {}, step {}", seed, at + 1));
       const narration::StepScene step(before, action, world);
       std::visit(ComparisonCheck(step, *found), found->detail);

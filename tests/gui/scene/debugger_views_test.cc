@@ -142,12 +142,12 @@ TEST(Shells, ATallRevisionsViewHasALegend) {
   };
   const Size story(890, 370);
   EXPECT_TRUE(has_label(revisions(story), "tombstone"));
-  EXPECT_FALSE(has_label(revisions(story), "compacted"));
+  EXPECT_FALSE(has_label(revisions(story), "compacted below 0"));
   EXPECT_FALSE(has_label(revisions({890, 250}), "tombstone"));
 
   console.run("compact 3");
 
-  EXPECT_TRUE(has_label(revisions(story), "compacted"));
+  EXPECT_TRUE(has_label(revisions(story), "compacted below 3"));
   expect_inside(revisions(story));
 }
 

@@ -1,5 +1,5 @@
-// Tests what the user can do in the four views: step from change to change, walk a lookup, and crash at a batch. It also
-// tests that the headline states the comparison of such a step and links to its line.
+// Tests what the user can do in the four views: step from change to change, walk a lookup, and crash at a batch. It
+// also tests that the headline states the comparison of such a step and links to its line.
 #include <gmock/gmock.h>
 
 #include "gui/scene/actions/forms.h"

@@ -1,4 +1,4 @@
-// TracedStep is a step together with the conditions that it evaluated. A condition is known by its safety rule or by
+// ComparingStep is a step together with the conditions that it evaluated. A condition is known by its safety rule or by
 // the name of an operand, so that its comment can be reworded.
 //   in: comparison.cc
 #pragma once
@@ -15,9 +15,9 @@
 
 namespace orrery::scene {
 
-struct TracedStep : narration::StepScene {
+struct ComparingStep : narration::StepScene {
   // requires: step.runs()
-  explicit TracedStep(const narration::StepScene& step);
+  explicit ComparingStep(const narration::StepScene& step);
 
   // The last such condition, or null.
   const GuardRecord* last_of(SafetyRule rule) const;
@@ -33,8 +33,8 @@ struct TracedStep : narration::StepScene {
 std::int64_t signed_operand(const GuardRecord& condition, std::string_view name);
 std::uint64_t unsigned_operand(const GuardRecord& condition, std::string_view name);
 
-std::optional<Comparison> find_log_comparison(const TracedStep& step);
-std::optional<Comparison> find_store_comparison(const TracedStep& step);
-std::optional<Comparison> find_watch_comparison(const TracedStep& step);
+std::optional<Comparison> find_log_comparison(const ComparingStep& step);
+std::optional<Comparison> find_store_comparison(const ComparingStep& step);
+std::optional<Comparison> find_watch_comparison(const ComparingStep& step);
 
 }  // namespace orrery::scene

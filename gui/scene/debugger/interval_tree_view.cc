@@ -826,7 +826,7 @@ class TreePainter {
           line, other + " tree",
           {.name = text("Show the tree of the {} group", other), .view_action = "toggle unsynced"});
     }
-    const std::string note = canvas_.fitting(footer_note(), line.width());
+    const std::string note = canvas_.fitting(footer_note(), line.width() - 2);
     canvas_.write(line,
                   elide_middle(note, {*scene_.metrics.measurer, Face::Dense, line.width() - 2}),
                   lookup_.removed.empty() ? Color::Muted : Color::Bad);

@@ -150,9 +150,10 @@ class RangeRowPainter {
       canvas_.write(cell(line.left(), line.left() + px(kVisitNumber)), std::to_string(visit),
                     Color::Accent, Face::SmallStrong, Align::Centre);
     }
-    canvas_.write(cell(line.left() + px(kVisitNumber + 2), bars_.left() - px(4)), row.label,
-                  is_idle || row.is_fold ? Color::Muted : Color::Text,
-                  row.is_fold ? Face::Small : Face::MonoDense);
+    const Rect name = cell(line.left() + px(kVisitNumber + 2), bars_.left() - px(4));
+    const Face face = row.is_fold ? Face::Small : Face::MonoDense;
+    canvas_.write(name, elide_middle(row.label, {canvas_.measurer(), face, name.width() - 1}),
+                  is_idle || row.is_fold ? Color::Muted : Color::Text, face);
     const double y = line.centre().y();
     const double begin = x_at(ranks_.at(span.begin));
     const Color plain = is_idle ? Color::Wire : Color::Frame;

@@ -423,6 +423,18 @@ void use_plain_names(sim::Timeline& timeline, WhyAnswer& answer) {
   if (answer.first_difference) rename(answer.first_difference->sentence);
 }
 
+// If any two of three crashes take the quorum, the third one is as much a cause as those that were named. And a line
+// that is repeated later is a cause here, though its twin does the same once it is left out.
+std::string note_on_cleared(const std::vector<Intervention>& cleared,
+                            const FaultComparison& comparison) {
+  const auto has_twin = [](const Intervention& one) { return !one.place.empty(); };
+  if (!comparison.with_role(FaultRole::Substitute).empty() ||
+      std::ranges::any_of(cleared, has_twin))
+    return text("The outcome is also the same without {}.", listed(cleared));
+  return text("Not a cause: {}. The outcome is the same without {}.", listed(cleared),
+              plural(cleared.size(), "it", "any one of them"));
+}
+
 void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   std::vector<Intervention> cleared = findings.faults.non_causes;
   for (const Intervention& one : findings.commands.non_causes) {
@@ -446,15 +458,7 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
                   [&](const Intervention& other) { return other.steps == one.what.steps; });
   }
   if (!cleared.empty() && !has_verdicts) {
-    // If any two of three crashes take the quorum, the third one is as much a cause as those that were named.
-    // And a line that is repeated later is a cause here, though its twin does the same once it is left out.
-    const bool may_be_spare =
-        !findings.comparison.with_role(FaultRole::Substitute).empty() ||
-        std::ranges::any_of(cleared, [](const Intervention& one) { return !one.place.empty(); });
-    answer.notes.push_back(
-        may_be_spare ? text("The outcome is also the same without {}.", listed(cleared))
-                     : text("Not a cause: {}. The outcome is the same without {}.", listed(cleared),
-                            plural(cleared.size(), "it", "any one of them")));
+    answer.notes.push_back(note_on_cleared(cleared, findings.comparison));
   }
   if (const auto& first = findings.first_violation) {
     answer.notes.push_back(text(

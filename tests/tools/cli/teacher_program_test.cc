@@ -7,6 +7,7 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/system_calls.h"
 #include "tests/tools/cli/program.h"
 
 namespace orrery {
@@ -242,6 +243,21 @@ TEST_F(Teacher, EveryGradeExportHasTheCombinedScoreOfLabRecordAndProgram) {
   EXPECT_TRUE(has("/c", text(",{}\r\n", total.str(1))));
   orrery(text("grade 21 '{}' --gradescope {}/d", anna, folder_));
   EXPECT_TRUE(has("/d", text("\n  \"score\": {},", total.str(1))));
+}
+
+TEST_F(Teacher, AProgramGetsItsPointsWhileAVirtualEnvironmentIsActive) {
+  const std::string anna = folder_ + "/all/Anna Smith_12_assignsubmission_file";
+  fs::create_directories(anna);
+  fs::copy(ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py", anna);
+  ASSERT_TRUE(platform::write_file(anna + "/start", "python3 node.py\n"));
+  ASSERT_EQ(std::system(text("python3 -m venv --without-pip '{}/env'", folder_).c_str()), 0);
+  const std::string path = platform::variable("PATH");
+  ::setenv("PATH", text("{}/env/bin:{}", folder_, path).c_str(), 1);
+
+  const ProcessResult result = orrery("grade 21 --class " + folder_ + "/all");
+
+  ::setenv("PATH", path.c_str(), 1);
+  EXPECT_TRUE(result.out.contains(" 5 of 5 ")) << result.out;
 }
 
 TEST_F(Teacher, AStarterRepositoryIsGradedByTheCommandInItsGitHubWorkflow) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <string_view>
 #include <unistd.h>
 
@@ -55,6 +56,16 @@ Result<Ended> ask_shim(const std::string& file, const Question& question,
                      kShimLimits, paths);
 }
 
+// The Python of a virtual environment must read pyvenv.cfg, which lies outside its installation and so outside the
+// sandbox. The interpreter that it links to needs no such file.
+std::string outside_virtual_environment(const std::string& file) {
+  const std::filesystem::path path(file);
+  std::error_code error;
+  if (!std::filesystem::exists(path.parent_path().parent_path() / "pyvenv.cfg", error)) return file;
+  const std::filesystem::path target = std::filesystem::canonical(path, error);
+  return error ? file : target.string();
+}
+
 }  // namespace
 
 std::string in_path(const std::string& word) {
@@ -69,7 +80,7 @@ std::string in_path(const std::string& word) {
 
 std::string behind_shim(const std::string& word, const std::string& directory) {
   const std::string file = in_path(word);
-  if (!is_shim(file)) return file;
+  if (!is_shim(file)) return file == word ? file : outside_virtual_environment(file);
   const std::string name = file.substr(file.rfind('/') + 1);
   for (const Question& one : kQuestions) {
     if (!name.starts_with(one.name)) continue;

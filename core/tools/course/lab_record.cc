@@ -77,6 +77,18 @@ Result<StoredRecord> stored_in(const std::string& file) {
   return StoredRecord{file, std::move(*bytes)};
 }
 
+// Any script, any JSON object and a page of Markdown headings can be read as a record of no lab, and writing that
+// record back would destroy them.
+Result<void> check_is_record(const StoredRecord& file) {
+  if (file.bytes.empty()) return {};
+  const auto read = read_record(file.name, file.bytes);
+  const auto is_named = [](const auto& lab) { return !lab.first.empty(); };
+  if (read && std::ranges::any_of(read->labs, is_named)) return {};
+  return fail(Errc::InvalidArgument,
+              text("{} exists and is not a lab record, so it was left as it is. Name a new file.{}",
+                   file.name, read ? "" : "\n" + read.error().detail));
+}
+
 }  // namespace
 
 bool Attempt::has_its_lines() const {
@@ -208,6 +220,7 @@ Result<void> LabRecord::copy_to(const std::string& file) const {
   return update_record(file, [&]() -> Result<RecordText> {
     const auto there = stored_in(file);
     if (!there) return fail(there.error());
+    if (const auto fits = check_is_record(*there); !fits) return fail(fits.error());
     return combine_stored({*there, {file_, to_json(own)}});
   });
 }

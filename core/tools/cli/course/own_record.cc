@@ -25,17 +25,22 @@ void mention_default_record(const LabOptions& options, const std::string& lab) {
            shell_word(options.record), shell_word(options.what)));
 }
 
+// A damaged or empty record is replaced by a new one, but this file may never have been a record.
+Result<void> check_record_file(const std::string& file, const std::string& lab) {
+  if (!platform::holds_data(file)) return {};
+  const auto there = course::LabRecord::open(file, lab);
+  if (there && (!there->is_empty() || !there->what_instead().empty() || !there->student().empty()))
+    return {};
+  return course::check_replacement(file, ".json .crank", user_capabilities());
+}
+
 }  // namespace
 
 Result<course::LabRecord> own_record(const LabOptions& options) {
   const auto lab = course::find_lab(options.what);
   const std::string name = lab ? lab->record_name() : "";
-  // A damaged record is replaced by a new one, but this file may never have been a record.
-  if (platform::holds_data(options.record) && !course::LabRecord::open(options.record, name)) {
-    const auto allowed =
-        course::check_replacement(options.record, ".json .crank", user_capabilities());
-    if (!allowed) return fail(allowed.error());
-  }
+  if (const auto allowed = check_record_file(options.record, name); !allowed)
+    return fail(allowed.error());
   if (lab && !options.record.empty() && options.hand_in.empty())
     mention_default_record(options, name);
   std::string warning;
@@ -63,7 +68,8 @@ int add_to_own_record(const LabOptions& options) {
     return stopped(
         {Errc::NotFound, "--add: there is no home directory; name your record with --record FILE"});
   }
-  const auto added = course::add_records(file, options.added, options.student);
+  const auto added = check_record_file(file, "").and_then(
+      [&] { return course::add_records(file, options.added, options.student); });
   if (!added) return stopped(added.error());
   out(text("Added the work to {}.\n", file));
   return kHolds;

@@ -95,7 +95,7 @@ TEST_P(SameRecord, InTheTerminalTheWindowAndTheWebApp) {
   EXPECT_EQ(record_in_controller(lab, input, web_app), record);
 }
 
-INSTANTIATE_TEST_SUITE_P(Labs, SameRecord, testing::Range(1, 33),
+INSTANTIATE_TEST_SUITE_P(Labs, SameRecord, testing::Range(1, 34),
                          testing::PrintToStringParamName());
 
 }  // namespace

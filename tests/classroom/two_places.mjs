@@ -20,7 +20,7 @@ const openBrowser = () => Browser.open(browser, 'about:blank', 'mouse', { isRead
 const picture = async (name) => pictures && writeFileSync(join(pictures, `${name}.png`), await page.driver.shot());
 const shows = (selector, words, where = page) => where.until(`Boolean(document.querySelector(${JSON.stringify(selector)})?.textContent.includes(${JSON.stringify(words)}))`);
 const post = async (address, body = '') => (await fetch(address, { method: 'POST', body })).json();
-const pointsOf = async (name) => (await (await fetch(`${lesson.teacher}results?lab=keys`)).json()).find((row) => row[1] === name)[2];
+const pointsOf = async (name, lab = 'keys') => (await (await fetch(`${lesson.teacher}results?lab=${lab}`)).json()).find((row) => row[1] === name)[2];
 const arrives = (seat, words) => page.until(async () => (await workAt(seat, 'record')).join().includes(words));
 
 before(async () => { server = await serve(site); });
@@ -82,12 +82,26 @@ async function solve(part, where = page) {
   await shows('#goal', 'Task complete', where);
 }
 
-async function pointsShown() {
+async function pointsShown(selector = '#sheet-title') {
   await page.click('#guide .links button', 'Your points');
-  await shows('#sheet-title', 'points');
-  const title = await page.text('#sheet-title');
+  await shows('#sheet[open] #sheet-title', 'points');
+  const text = await page.text(selector);
   await page.click('#sheet button', 'Close');
-  return title;
+  return text;
+}
+
+const codePointsShown = () => pointsShown('#sheet section:last-of-type');
+
+// The scripts of release 0.4.5 (commit 0d5179c25) wrote this file in node. Its records and runs are those that 0.4.5 wrote into
+// tests/tools/course/records/before-one-meaning and tests/golden/release-0.4.5.
+function storeAsEarlierRelease() {
+  const stored = readFileSync(new URL('stored/browser-0.4.5.json', import.meta.url), 'utf8');
+  return page.ask(`void localStorage.setItem('orrery', ${JSON.stringify(stored)})`);
+}
+
+function writeEarlierClass() {
+  mkdirSync(join(folder, 'class/seats/01'), { recursive: true });
+  writeFileSync(join(folder, 'class/class.json'), JSON.stringify({ door: 'd', teacher: { seat: 0, key: 't' }, students: [{ seat: 1, key: 's', name: 'Student' }] }));
 }
 
 async function openEditor() {
@@ -97,8 +111,15 @@ async function openEditor() {
 
 const edit = (text) => page.ask(`${kEditor}.replaceRange(${JSON.stringify(text)}, { line: 0, ch: 0 })`);
 const code = () => page.ask(`${kEditor}.getValue()`);
-// As a tab that the browser has frozen. Listeners that capture come first.
-const freeze = () => page.ask('void (document.body.dataset.frozen = "yes", addEventListener("storage", (event) => document.body.dataset.frozen && event.stopImmediatePropagation(), true))');
+// As a tab that the browser has frozen, which hears of the other tabs' changes only when it thaws.
+// `eval` reaches the page's classes in Firefox too.
+const inPage = (script) => page.ask(`void window.eval(${JSON.stringify(script)})`);
+const freeze = () => inPage(`{
+  const [{ hear }, missed] = [WorkStore.prototype, []];
+  WorkStore.prototype.hear = function (event) { missed.push(() => hear.call(this, event)); };
+  window.thaw = () => { WorkStore.prototype.hear = hear; missed.forEach((deliver) => deliver()); };
+}`);
+const thaw = () => inPage('thaw()');
 
 test('a tab follows the program that another one edits, and versions written independently both stay', async () => {
   const address = `${server.address}index.html#lab=it-answers`;
@@ -118,12 +139,20 @@ test('a tab follows the program that another one edits, and versions written ind
   await edit('# ours\n');
   await toFirst();
   await edit('# theirs\n');
+  assert.match(await code(), /^# theirs\n# first/);
+  await thaw();
+  await shows('#code-versions', 'Each version is kept');
+  assert.match(await code(), /^# theirs\n# first/);
   await toSecond();
   await shows('#code-versions', 'Each version is kept');
   await picture('two-versions');
   assert.match(await code(), /^# ours\n# first/);
   await page.click('#code-versions button', 'Open the version');
   assert.match(await code(), /^# theirs\n# first/);
+  await page.reload();
+  await openEditor();
+  await page.click('#code-versions button', 'Open the version');
+  assert.match(await code(), /^# ours\n# first/);
 });
 
 test("a stale tab and an old file take nothing from a lab's record", async () => {
@@ -167,7 +196,7 @@ test('looking at a run in one tab loses no line that another has added', async (
 });
 
 test('a fault that is only previewed is gone after a reload, and a kept one stays', async () => {
-  const lines = () => page.ask('[...document.querySelectorAll("#panel-scenario .things button")].map((one) => one.title).filter((one) => /^\\d+\\. /.test(one)).length');
+  const lines = () => page.ask('[...document.querySelectorAll("#panel-scenario .things button")].flatMap((one) => one.title.match(/^\\d+\\. [^:]*/) ?? [])');
   const mayLeave = 'dispatchEvent(new Event("beforeunload", { cancelable: true }))';
   const preview = async () => {
     await page.click('#outcomes');
@@ -186,11 +215,15 @@ test('a fault that is only previewed is gone after a reload, and a kept one stay
   const before = await lines();
   await preview();
   await reload();
-  assert.equal(await lines(), before);
+  assert.deepEqual(await lines(), before);
   await preview();
   await page.click('#panel-scenario .things button', 'Keep');
+  await page.until(mayLeave);
+  // The fault comes before the put. A line that waits for it to end may follow.
+  const kept = await lines();
+  assert.equal(kept[before.length], `${before.length + 1}. put a 1`);
   await reload();
-  assert.equal(await lines(), before + 1);
+  assert.deepEqual(await lines(), kept);
 });
 
 test('a file keeps a name that is not in Latin letters', async () => {
@@ -216,21 +249,64 @@ test('full storage is reported at once, with the work as a file', async () => {
   await page.until('document.querySelector("#work-bar").hidden');
 });
 
-test('what release 0.4.5 kept in the browser opens with all its work', async () => {
+test('what release 0.4.5 kept in the browser opens with all its work and points', async () => {
   await page.go(`${server.address}index.html`);
-  await page.ask(`void localStorage.setItem('orrery', ${JSON.stringify(readFileSync(new URL('stored/browser-0.4.5.json', import.meta.url), 'utf8'))})`);
+  await storeAsEarlierRelease();
   for (let visit = 0; visit < 2; ++visit) {
     await page.go(`${server.address}index.html?${visit}`);
     await page.click('#reopen');
     await shows('#name', 'Example cluster');
-    assert.deepEqual((await page.ask(storedOf('draft'))).map(({ value }) => value.text.includes('put old draft')), [true]);
+    await page.find('#panel-scenario .things button', 'partition n1');
+    assert.equal((await page.ask(storedOf('draft'))).length, 2);
   }
-  await page.go(`${server.address}index.html?lab#lab=first-watch`);
-  await shows('#goal', 'Task complete');
-  assert.equal(await pointsShown(), '2 of 13 points');
+  await page.click('#name');
+  await page.click('#menu button', 'Your cluster');
+  await page.find('#panel-scenario .things button', 'crash n2');
+
+  // These are the points that 0.4.5 gave (tests/tools/course/records/before-one-meaning/points.txt).
+  for (const [lab, points] of [['first-watch', '10 of 13'], ['crash-and-cut', '14 of 16']]) {
+    await page.go(`${server.address}index.html?${lab}#lab=${lab}`);
+    await shows('#goal', 'Task complete');
+    await page.until('/you are here/.test(document.querySelectorAll("#guide-parts button")[1].title)');
+    assert.equal(await pointsShown(), `${points} points`);
+  }
+  await page.go(`${server.address}index.html?own#lab=keys`);
+  await shows('#guide-body', 'The store is empty');
   await page.go(`${server.address}index.html?program#lab=it-answers`);
+  assert.match(await codePointsShown(), /^Your code5 of 5.*earlier release/);
   await openEditor();
-  assert.match(await code(), /^# an old edit/);
+  assert.match(await code(), /^\/\/ an old edit/);
+});
+
+test("a class uploads what release 0.4.5 had kept in the student's browser during an outage", async () => {
+  writeEarlierClass();
+  await serveClass();
+  const seat = new URL('../seat/s/', lesson.door).href;
+  await page.go(seat);
+  await storeAsEarlierRelease();
+  await page.reload();
+  await arrives(seat, 'put hello world1');
+  await page.until(async () => (await workAt(seat, 'draft')).some(({ text }) => text?.includes('> partition n1')));
+  assert.equal(await pointsOf('Student', 'first-watch'), '10');
+  // The rest was done outside the class, perhaps by someone else.
+  assert.doesNotMatch((await workAt(seat, 'record')).join(), /crash-and-cut/);
+});
+
+test("a program's points are shown as its own only until it changes", async () => {
+  await page.go(`${server.address}index.html#lab=it-answers`);
+  await openEditor();
+  await page.ask(`void Object.assign(document.querySelector('#sheet select[aria-label=Language]'), { value: 'javascript' }).dispatchEvent(new Event('change'))`);
+  await page.until(async () => (await code()).startsWith('//'));
+  const grade = async (result) => {
+    await page.click('#sheet button', 'Grade');
+    await shows('#program-result', result);
+    await page.click('#sheet header button');
+    return codePointsShown();
+  };
+  assert.match(await grade('5 of 5'), /^Your code5 of 5.*as it is now/);
+  await openEditor();
+  await edit('let x = ;\n');
+  assert.match(await grade('SyntaxError'), /^Your codenot graded.*has changed since it earned 5 of 5/);
 });
 
 for (const flag of ['--no-graded', '--graded']) {
@@ -286,8 +362,7 @@ for (const flag of ['--no-graded', '--graded']) {
 }
 
 test("an earlier release's class opens with the run that it had kept as commands", async () => {
-  mkdirSync(join(folder, 'class/seats/01'), { recursive: true });
-  writeFileSync(join(folder, 'class/class.json'), JSON.stringify({ door: 'd', teacher: { seat: 0, key: 't' }, students: [{ seat: 1, key: 's', name: 'Student' }] }));
+  writeEarlierClass();
   const lines = [{ chapter: 'old', site: 'old' }, { ask: 'runs', do: 'new' }, 'put old run'];
   writeFileSync(join(folder, 'class/seats/01/run.jsonl'), lines.map((one) => `${JSON.stringify(one)}\n`).join(''));
   await serveClass();

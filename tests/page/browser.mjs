@@ -13,6 +13,10 @@ const kMostTabs = 400;
 const kMostClicks = 200;
 const wait = (millis) => new Promise((resolve) => { setTimeout(resolve, millis); });
 
+const opened = [];
+process.once('exit', () => opened.forEach(({ driver }) => driver?.process.kill()));
+process.once('SIGTERM', () => process.exit(143));
+
 export class Browser {
   // `hand`: 'mouse', 'touch' or 'keys'. `flags`: Chromium's own; `isReady`: false = the page can't become so.
   static async open(program, address, hand = 'mouse', { flags = [], isReady = true } = {}) {
@@ -21,8 +25,7 @@ export class Browser {
     page.folder = mkdtempSync(join(tmpdir(), 'orrery-browser-'));
     const Kind = basename(program).includes('firefox') ? Firefox : Chromium;
     page.last = setTimeout(() => page.giveUp(), kLongest);
-    process.once('exit', () => page.driver?.process.kill());
-    process.once('SIGTERM', () => process.exit(143));
+    opened.push(page);
     page.driver = await Kind.start(program, page.folder, hand, flags);
     await (isReady ? page.go(address) : page.driver.go(address));
     return page;

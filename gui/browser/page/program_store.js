@@ -80,6 +80,7 @@ class ProgramStore {
     await this.load();
     const { points = 0, of = 0, version } = this.work.noted(`points ${lab}`) ?? {};
     if (!of) return { points, of, note: 'You have not graded your program for this lab yet.' };
+    if (!version) return { points, of, note: 'These are the points of your last grading, in an earlier release. Grade your program to see what it earns now.' };
     if (version === this.versionId) return { points, of, note: 'These are the points of your program as it is now.' };
     return { points: 0, of: 0, note: `Your program has changed since it earned ${points} of ${of} points. Grade it to see what it earns now.` };
   }

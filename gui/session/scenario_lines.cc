@@ -91,7 +91,8 @@ void ScenarioLinesPanel::select(std::uint64_t id) {
 // A result is that at the end of the run. A watch, for one, may be canceled long after its line.
 bool ScenarioLinesPanel::has_later_result(const scenario::UserLine& line,
                                           const scenario::LineResult& result,
-                                          const scenario::WitnessedRun& seen) const {
+                                          const scenario::WitnessedRun& seen,
+                                          const result::CallIndex& at_cursor) const {
   if (host_.timeline().at_tip()) return false;
   const script::FiredFault* fault = fault_of(line, seen.fired);
   if (fault != nullptr) return fault->at >= host_.position();
@@ -99,14 +100,15 @@ bool ScenarioLinesPanel::has_later_result(const scenario::UserLine& line,
   const result::ClientResult& last = result.client;
   if (last.kind == result::ClientResult::Kind::None) return false;
   if (last.kind != result::ClientResult::Kind::TwoHolders)
-    return result::result_of(last.work, host_.world(), seen.witness) != last;
+    return result::result_of(last.work, at_cursor, seen.witness) != last;
   return std::ranges::none_of(host_.branch_summary().landmarks(), [&](const auto& one) {
     return one.kind == narration::kTwoHoldersMark && one.position <= host_.position();
   });
 }
 
 scene::ScenarioRow ScenarioLinesPanel::row_of(const scenario::UserLine& line,
-                                              const scenario::WitnessedRun& seen) {
+                                              const scenario::WitnessedRun& seen,
+                                              const result::CallIndex& at_cursor) {
   using enum scenario::UserLine::Kind;
   const scenario::LineResult result = result_of(line, seen);
   const bool has_client = result.client.kind != result::ClientResult::Kind::None;
@@ -126,7 +128,7 @@ scene::ScenarioRow ScenarioLinesPanel::row_of(const scenario::UserLine& line,
       .earlier = replaced_result(scenario().earlier_result(line, result)),
       .is_bad = result.is_bad,
       .is_ahead = line.end > host_.position() && line.begin >= host_.position(),
-      .has_later_result = has_later_result(line, result, seen),
+      .has_later_result = has_later_result(line, result, seen, at_cursor),
       .is_cluster = line.kind == Cluster,
       .is_aside = line.is_aside(),
       .is_fault = line.kind == Fault || line.kind == WaitingFault,
@@ -138,6 +140,7 @@ scene::ScenarioRow ScenarioLinesPanel::row_of(const scenario::UserLine& line,
 void ScenarioLinesPanel::list_lines() {
   const scenario::EditableScenario& all = scenario();
   const scenario::WitnessedRun seen = all.witnessed(host_.interpreter());
+  const result::CallIndex at_cursor(host_.world());
   const std::vector<std::string> labels = scenario::labels_of(all.lines());
   const EditStamp before = std::exchange(listed_, stamp());
   if (before != listed_) wording_.forget();
@@ -148,7 +151,7 @@ void ScenarioLinesPanel::list_lines() {
   model_.current = 0;
   for (const scenario::UserLine& line : all.lines()) {
     if (line.begin < host_.position() && line.end > line.begin) model_.current = model_.rows.size();
-    model_.rows.push_back(row_of(line, seen));
+    model_.rows.push_back(row_of(line, seen, at_cursor));
     model_.rows.back().label = labels[model_.rows.size() - 1];
   }
   select(selected_);

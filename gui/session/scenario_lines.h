@@ -71,9 +71,11 @@ class ScenarioLinesPanel {
   };
 
   void list_lines();
-  scene::ScenarioRow row_of(const scenario::UserLine& line, const scenario::WitnessedRun& seen);
+  scene::ScenarioRow row_of(const scenario::UserLine& line, const scenario::WitnessedRun& seen,
+                            const result::CallIndex& at_cursor);
   bool has_later_result(const scenario::UserLine& line, const scenario::LineResult& result,
-                        const scenario::WitnessedRun& seen) const;
+                        const scenario::WitnessedRun& seen,
+                        const result::CallIndex& at_cursor) const;
   void choose_neighbor(bool is_next);
   void mark_refused(std::string_view typed);
   void apply_to_line(std::string_view verb, std::size_t index);

@@ -40,19 +40,19 @@ void check_leases(const World& after, const PreviousMemberState& then, const Mem
   const auto& old_leases = then.leases;
   const auto& new_leases = now.running().lessor.leases();
   if (old_leases.same_root(new_leases) || new_leases.size() >= old_leases.size()) return;
-  for (const auto& [id, lease] : old_leases) {
-    if (new_leases.contains(id)) continue;
+  difference(old_leases, new_leases, [&](LeaseId id, const auto* lease, const auto* remaining) {
+    if (remaining != nullptr) return;
     // A revocation detaches each key as it deletes it, and erases the lease last.
-    if (then.applies == server::ApplyLane::Phase::Change && !lease.keys.empty()) {
+    if (then.applies == server::ApplyLane::Phase::Change && !lease->keys.empty()) {
       out.push_back({"LeaseKeysGone",
                      text("n{} revoked lease {:x} but kept its key {}", now.no(), id.value(),
-                          quoted(lease.keys.begin()->first.view())),
-                     {{now.no()}, {std::string(lease.keys.begin()->first.view())}, {id}}});
+                          quoted(lease->keys.begin()->first.view())),
+                     {{now.no()}, {std::string(lease->keys.begin()->first.view())}, {id}}});
     }
-    if (was_revoked_by_a_client(after, id)) continue;
-    Violations found = early_end_violations(id, after.now(), promises_of(after, id));
-    out.insert(out.end(), found.begin(), found.end());
-  }
+    const Violations found = early_end_violations(id, after.now(), promises_of(after, id));
+    if (!found.empty() && !was_revoked_by_a_client(after, id))
+      out.insert(out.end(), found.begin(), found.end());
+  });
 }
 
 bool covers(const rpc::Permission& permission, const Blob& key, const Blob& end) {

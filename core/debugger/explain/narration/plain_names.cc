@@ -75,7 +75,7 @@ std::vector<LeaseId> granted_leases(const sim::World& world, std::optional<Lease
         grants.emplace_back(*call.returned, no, number, grant->id);
     }
   }
-  std::ranges::sort(grants);
+  if (!std::ranges::is_sorted(grants)) std::ranges::sort(grants);
   std::vector<LeaseId> out;
   out.reserve(grants.size());
   for (const auto& [returned, no, number, id] : grants) {

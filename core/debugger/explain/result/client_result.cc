@@ -11,7 +11,6 @@
 #include "explain/result/client_harm.h"
 #include "explain/trace/request_text.h"
 #include "sim/invariants/quiescence_check.h"
-#include "sim/invariants/service_invariants.h"
 #include "sim/invariants/watch_guarantees.h"
 #include "sim/world_lookups.h"
 
@@ -20,9 +19,9 @@ namespace {
 
 using ResultKind = ClientResult::Kind;
 
-bool has_lease(const sim::World& world, LeaseId lease) {
-  const server::VolatileState* memory = sim::find_furthest(world);
-  return memory == nullptr || memory->lessor.find(lease) != nullptr;
+bool has_expired(const CallIndex& calls, LeaseId lease) {
+  const server::VolatileState* memory = sim::find_furthest(calls.world());
+  return memory != nullptr && memory->lessor.find(lease) == nullptr && !calls.was_revoked(lease);
 }
 
 // A proposal that no member has applied may still wait in a log or on a link.
@@ -97,19 +96,19 @@ bool is_negative(const rpc::Response& response) {
 
 // The time that a lease has left depends on when the client asks, so it is left out. What counts is whether a renewal
 // or a new leader has restarted the TTL.
-Digest content_of_lease(const rpc::LeaseResponse& response, Nanos now, const sim::World& world) {
+Digest content_of_lease(const rpc::LeaseResponse& response, Nanos now, const CallIndex& calls) {
   if (const auto* all = get_if<rpc::LeaseLeasesResponse>(&response))
     return digest_of(all->leases.size());
   const auto* left = get_if<rpc::LeaseTimeToLiveResponse>(&response);
   if (left == nullptr) return 0;
-  const Nanos granted = narration::time_of_grant(world, left->id).value_or(now);
+  const Nanos granted = calls.time_of_grant(left->id).value_or(now);
   const std::int64_t seconds_since_grant = (now - granted.value()).value() / seconds(1).value();
   const bool is_restarted =
       left->granted_ttl > 0 && left->granted_ttl - left->ttl < seconds_since_grant;
   return combine(digest_of(is_restarted), digest_of(left->keys.size()));
 }
 
-void add_answer(const client::Call& call, const sim::World& world, ClientResult& out) {
+void add_answer(const client::Call& call, const CallIndex& calls, ClientResult& out) {
   const rpc::Response& response = call.answer->response;
   const auto* found = get_if<rpc::RangeResponse>(&response);
   const auto* lease = get_if<rpc::LeaseResponse>(&response);
@@ -120,20 +119,20 @@ void add_answer(const client::Call& call, const sim::World& world, ClientResult&
   if (found != nullptr) {
     out.text = read_text(*found);
     out.is_read = true;
-    if (is_stale_read(world, call)) out.kind = ResultKind::Stale;
+    if (calls.is_stale(call)) out.kind = ResultKind::Stale;
     return;
   }
-  out.text = trace::result_detail(
-      call.request, response, lease == nullptr ? trace::LeaseNames() : trace::LeaseNames(world));
+  const trace::LeaseNames none;
+  out.text =
+      trace::result_detail(call.request, response, lease == nullptr ? none : calls.lease_names());
   if (out.text.empty()) out.text = "OK";
   out.content =
       combine(out.content, lease == nullptr ? digest_of(out.text)
-                                            : content_of_lease(*lease, call.invoked, world));
-  if (granted == nullptr || has_lease(world, granted->id)) return;
-  if (!invariants::was_revoked_by_a_client(world, granted->id)) out.kind = ResultKind::LeaseLost;
+                                            : content_of_lease(*lease, call.invoked, calls));
+  if (granted != nullptr && has_expired(calls, granted->id)) out.kind = ResultKind::LeaseLost;
 }
 
-void add_call(const client::Call& call, const sim::World& world, ClientResult& out) {
+void add_call(const client::Call& call, const CallIndex& calls, ClientResult& out) {
   out.kind = ResultKind::Waiting;
   out.text = "no answer yet";
   if (!call.answer) return;
@@ -142,7 +141,7 @@ void add_call(const client::Call& call, const sim::World& world, ClientResult& o
       call.parts, [](const client::CallPart& part) { return part.answer.error.has_value(); });
   const auto& error =
       failed_part == call.parts.end() ? call.answer->error : failed_part->answer.error;
-  if (!error) return add_answer(call, world, out);
+  if (!error) return add_answer(call, calls, out);
   out.kind = ResultKind::Failed;
   out.text = narration::describe_error(*error);
   out.error = error->detail;
@@ -185,16 +184,13 @@ std::optional<mvccpb::Event> first_missed(const client::Watch& watch,
 }
 
 // A client that cannot log in ends its watch without a word from the member.
-void add_failed_login(const client::Client& client, const client::Watch& watch, ClientResult& out) {
+void add_failed_login(const client::Call* login, const client::Watch& watch, ClientResult& out) {
   const bool has_no_error = out.kind == ResultKind::Ok || out.kind == ResultKind::Waiting;
-  if (watch.state != client::Watch::State::Canceled || !has_no_error) return;
-  for (const auto& [number, call] : client.calls()) {
-    if (!call.auth.has_failed || client.watches().find(call.login_for_watch) != &watch) continue;
-    out.kind = ResultKind::Canceled;
-    out.error = call.answer->error->detail;
-    out.text = "canceled: " + out.error;
-    out.content = digest_of(out.text);
-  }
+  if (login == nullptr || watch.state != client::Watch::State::Canceled || !has_no_error) return;
+  out.kind = ResultKind::Canceled;
+  out.error = login->answer->error->detail;
+  out.text = "canceled: " + out.error;
+  out.content = digest_of(out.text);
 }
 
 void add_watch(const client::Watch& watch, const sim::World& world, const RunWitness& witness,
@@ -234,7 +230,7 @@ void add_watch(const client::Watch& watch, const sim::World& world, const RunWit
   }
 }
 
-void add_lock(const client::Program& program, const client::LockHold& lock, const sim::World& world,
+void add_lock(const client::Program& program, const client::LockHold& lock, const CallIndex& calls,
               ClientResult& out) {
   const bool is_held = lock.phase == client::LockHold::Phase::Held && !program.over;
   const bool is_lock = lock.kind == client::LockHold::Kind::Lock;
@@ -242,13 +238,10 @@ void add_lock(const client::Program& program, const client::LockHold& lock, cons
   if (!is_held && !program.over) out.text = is_lock ? "waits for the lock" : "waits to be elected";
   out.is_negative = !is_held && !program.over;
   const bool had_lease = lock.lease != LeaseId(0) && lock.revision != 0;
-  if (!had_lease || has_lease(world, lock.lease) ||
-      invariants::was_revoked_by_a_client(world, lock.lease))
-    return;
-  out.kind = ResultKind::LeaseLost;
+  if (had_lease && has_expired(calls, lock.lease)) out.kind = ResultKind::LeaseLost;
 }
 
-void add_program(const client::Program& program, const sim::World& world, const RunWitness& witness,
+void add_program(const client::Program& program, const CallIndex& calls, const RunWitness& witness,
                  ClientResult& out) {
   out.kind = ResultKind::Ok;
   out.text = program.over ? "has ended" : "is running";
@@ -258,12 +251,10 @@ void add_program(const client::Program& program, const sim::World& world, const 
     out.text = narration::describe_error({.code = Errc::Unavailable, .detail = out.error});
   }
   if (const auto* lock = get_if<client::LockHold>(&program.work))
-    add_lock(program, *lock, world, out);
+    add_lock(program, *lock, calls, out);
   const auto* renewal = get_if<client::KeepAlive>(&program.work);
-  if (renewal != nullptr && !program.stopping && !has_lease(world, renewal->lease) &&
-      !invariants::was_revoked_by_a_client(world, renewal->lease)) {
+  if (renewal != nullptr && !program.stopping && has_expired(calls, renewal->lease))
     out.kind = ResultKind::LeaseLost;
-  }
   if (const std::string* other = witness.other_holder(program.name)) {
     out.kind = ResultKind::TwoHolders;
     out.text = text("holds it at the same time as {}", *other);
@@ -292,23 +283,26 @@ std::string success_predicate(const ClientResult& result) {
 
 ClientResult result_of(const StartedWork& work, const sim::World& world,
                        const RunWitness& witness) {
+  return result_of(work, CallIndex(world), witness);
+}
+
+ClientResult result_of(const StartedWork& work, const CallIndex& calls, const RunWitness& witness) {
+  const sim::World& world = calls.world();
   ClientResult out{.work = work};
   const client::Client* client = sim::find_client(world, work.client);
   if (client == nullptr) return out;
   if (work.kind == StartedWork::Kind::Call) {
     const client::Call* call = client->calls().find(work.call);
-    if (call != nullptr) add_call(*call, world, out);
+    if (call != nullptr) add_call(*call, calls, out);
     if (call != nullptr) out.effect = effect_of(work, *call, world, witness);
   } else if (const client::Watch* watch = work.name.empty() ? client->watches().find(work.call)
                                                             : client->find_watch(work.name)) {
     add_watch(*watch, world, witness, out);
-    add_failed_login(*client, *watch, out);
-    for (const auto& [number, one] : client->watches()) {
-      if (&one == watch && out.kind == ResultKind::Ok)
-        out.latency = witness.longest_delay(work.client, number);
-    }
+    const std::uint64_t number = calls.number_of(*watch);
+    add_failed_login(calls.failed_login(work.client, number), *watch, out);
+    if (out.kind == ResultKind::Ok) out.latency = witness.longest_delay(work.client, number);
   } else if (const client::Program* program = client->find_program(work.name)) {
-    add_program(*program, world, witness, out);
+    add_program(*program, calls, witness, out);
   }
   return out;
 }

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 
+#include "explain/result/call_index.h"
 #include "explain/result/run_witness.h"
 #include "explain/trace/request_trace.h"
 
@@ -47,6 +48,8 @@ struct ClientResult {
 
 // `world` is the last one that the witness has seen.
 ClientResult result_of(const StartedWork& work, const sim::World& world, const RunWitness& witness);
+// For many results in one world.
+ClientResult result_of(const StartedWork& work, const CallIndex& calls, const RunWitness& witness);
 // "request timed out; takes effect"
 std::string to_text(const ClientResult& result);
 // For a sentence: "succeeds", "returns a = 1", "fails (request timed out), but takes effect"

@@ -19,6 +19,30 @@ std::string name_by_id(LeaseId id) {
   return text("{}{:02x}{:04x}", kByIdPrefix, bits >> 56U, bits & 0xffffU);
 }
 
+Result<LeaseId> id_among(const std::vector<LeaseId>& granted, std::string_view name,
+                         const sim::World& world) {
+  if (!name.starts_with(kByIdPrefix)) {
+    const std::size_t number = whole_number<std::size_t>(name.substr(1)).value_or(0);
+    if (number >= 1 && number <= granted.size()) return granted[number - 1];
+    if (granted.empty()) {
+      return fail(Errc::NotFound,
+                  text("there is no lease {}: none has been granted; use `lease grant TTL`", name));
+    }
+    return fail(Errc::NotFound,
+                text("there is no lease {}: the last one granted is L{}", name, granted.size()));
+  }
+  std::set<LeaseId> found;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    for (const auto& [id, lease] : memory->lessor.leases()) {
+      if (name_by_id(id) == name) found.insert(id);
+    }
+  }
+  if (found.size() == 1) return *found.begin();
+  return fail(Errc::NotFound,
+              text("{} {}; give an ID that `lease list` prints",
+                   found.empty() ? "there is no lease" : "several leases have the name", name));
+}
+
 }  // namespace
 
 LeaseNames::LeaseNames(const sim::World& world) {
@@ -43,26 +67,11 @@ std::string LeaseNames::next_name() const {
 }
 
 Result<LeaseId> LeaseNames::id_of(std::string_view name, const sim::World& world) const {
-  if (!name.starts_with(kByIdPrefix)) {
-    const std::size_t number = whole_number<std::size_t>(name.substr(1)).value_or(0);
-    if (number >= 1 && number <= ids_.size()) return ids_[number - 1];
-    if (ids_.empty()) {
-      return fail(Errc::NotFound,
-                  text("there is no lease {}: none has been granted; use `lease grant TTL`", name));
-    }
-    return fail(Errc::NotFound,
-                text("there is no lease {}: the last one granted is L{}", name, ids_.size()));
-  }
-  std::set<LeaseId> found;
-  for (const server::VolatileState* memory : sim::all_running(world)) {
-    for (const auto& [id, lease] : memory->lessor.leases()) {
-      if (name_by_id(id) == name) found.insert(id);
-    }
-  }
-  if (found.size() == 1) return *found.begin();
-  return fail(Errc::NotFound,
-              text("{} {}; give an ID that `lease list` prints",
-                   found.empty() ? "there is no lease" : "several leases have the name", name));
+  return id_among(ids_, name, world);
+}
+
+Result<LeaseId> lease_named(std::string_view name, const sim::World& world) {
+  return id_among(narration::granted_leases(world), name, world);
 }
 
 }  // namespace orrery::trace

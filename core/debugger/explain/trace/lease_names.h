@@ -36,4 +36,7 @@ class LeaseNames {
   std::map<LeaseId, std::size_t> numbers_;
 };
 
+// LeaseNames::id_of() for a caller with one name, which need not pay for naming every lease.
+Result<LeaseId> lease_named(std::string_view name, const sim::World& world);
+
 }  // namespace orrery::trace

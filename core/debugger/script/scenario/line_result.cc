@@ -37,7 +37,7 @@ LineResult clients_result(const UserLine& line, const WitnessedRun& run) {
       continue;
     }
     ++all;
-    result::ClientResult one = result::result_of(started[i], run.world, run.witness);
+    result::ClientResult one = result::result_of(started[i], run.calls, run.witness);
     out.content = combine(combine(out.content, one.content), digest_of(one.kind));
     if (one.kind > out.client.kind) alike = 0;
     if (one.kind >= out.client.kind) ++alike;

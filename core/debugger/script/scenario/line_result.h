@@ -23,6 +23,7 @@ struct WitnessedRun {
   std::vector<script::FiredFault> fired;
   // Of the invariants that `always` added. One that fails only at the end has a position beyond it.
   std::vector<script::UserViolation> broken = {};
+  result::CallIndex calls{world};
 };
 
 LineResult result_of(const UserLine& line, const WitnessedRun& run);

@@ -11,7 +11,8 @@ namespace orrery::scenario {
 
 using BranchOrigins = std::vector<script::Interpreter::BranchOrigin>;
 
-// Where a branch was started. It forks earlier for as long as an edit makes it differ from its parent before that.
+// Where a branch was started. For as long as an edit makes its parent differ before that, it forks earlier, or from a
+// sibling that has the parent's old steps.
 struct BranchStart {
   sim::BranchId parent = 0;
   std::size_t fork = 0;

@@ -104,7 +104,7 @@ bool drop_pending_fault(UserLine& line) {
 
 struct PlainerLines {
   UserLines given;
-  UserLines played;
+  ExactLines played;
   std::size_t first_forced = 0;
 };
 
@@ -114,7 +114,9 @@ Result<PlainerLines> play_plainer(const sim::Timeline& timeline, const sim::Worl
   for (UserLine line : lines) {
     if (const auto done = replay.take(line); !done) return fail(done.error());
   }
-  return PlainerLines{std::move(lines), std::move(replay.lines()), replay.first_forced()};
+  return PlainerLines{std::move(lines),
+                      {std::move(replay.lines()), std::move(replay.player())},
+                      replay.first_forced()};
 }
 
 // Gets past the first forced step by giving up one of the latest pending faults, or else all before that step.
@@ -147,8 +149,8 @@ bool follows(const LinePlayer& player, const sim::Timeline& timeline, std::size_
   return true;
 }
 
-Result<UserLines> exact_lines(const sim::Timeline& timeline, const sim::WorldConfig& config,
-                              const UserLines& lines, const ProgressCallback& progress) {
+Result<ExactLines> exact_lines(const sim::Timeline& timeline, const sim::WorldConfig& config,
+                               const UserLines& lines, const ProgressCallback& progress) {
   auto played = play_plainer(timeline, config, lines, progress);
   while (played && played->first_forced != SIZE_MAX)
     played = past_forced_step(timeline, config, *played, progress);

@@ -12,9 +12,12 @@ namespace orrery::scenario {
 // Both are about the timeline's current branch. Errors: Budget, if they are canceled; Corrupt, if `config` cannot take
 // its steps. requires: the lines' positions cover the branch in order
 
-// Returns lines that give the branch's steps.
-Result<UserLines> exact_lines(const sim::Timeline& timeline, const sim::WorldConfig& config,
-                              const UserLines& lines, const ProgressCallback& progress);
+struct ExactLines {
+  UserLines lines;    // they give the branch's steps
+  LinePlayer player;  // at the branch's end
+};
+Result<ExactLines> exact_lines(const sim::Timeline& timeline, const sim::WorldConfig& config,
+                               const UserLines& lines, const ProgressCallback& progress);
 // Notes the results in the lines, whose text and positions stay. Returns a player at the branch's end.
 Result<LinePlayer> replay_along(const sim::Timeline& timeline, const sim::WorldConfig& config,
                                 UserLines& lines, const ProgressCallback& progress);

@@ -21,6 +21,14 @@ std::size_t length_of_branch(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();
 }
 
+// requires: the first `gapless` lines follow each other
+bool cover_branch(const UserLines& lines, std::size_t gapless, std::size_t length) {
+  for (std::size_t i = gapless; i < lines.size(); ++i) {
+    if (lines[i - 1].end < lines[i].begin) return false;
+  }
+  return lines.back().end == length;
+}
+
 std::string refusal_for(const sim::Timeline& timeline, std::size_t position) {
   const sim::Action action = timeline.action_before(position);
   if (const auto* install = get_if<sim::Install>(&action)) {
@@ -252,14 +260,17 @@ bool EditableScenario::follow_all(const script::Interpreter& run,
   if (!follow(run, progress)) return false;
   const std::vector<sim::Branch>& all = run.timeline().branches();
   bool goes_on = true;
+  std::optional<script::Interpreter> there;  // a copy costs as much as there are branches
   for (sim::BranchId no = 0; goes_on && refusal_.empty() && no < all.size(); ++no) {
     const auto known = branches_.find(no);
-    if (known != branches_.end() && known->second.gapless == known->second.lines.size() &&
-        known->second.lines.back().end == all[no].length())
+    if (known != branches_.end() &&
+        cover_branch(known->second.lines, known->second.gapless, all[no].length())) {
+      known->second.gapless = known->second.lines.size();
       continue;
-    script::Interpreter there = run;
-    (void)there.switch_to(all[no].name);
-    goes_on = fill_gaps(there, progress);
+    }
+    if (!there) there = run;
+    (void)there->switch_to(all[no].name);
+    goes_on = fill_gaps(*there, progress);
   }
   branch_ = run.timeline().branch();
   return goes_on;

@@ -119,7 +119,7 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
   const auto note = [&](const std::string& line) {
     if (!line.empty()) outcome.add(script::Piece::Kind::Note, line + "\n");
   };
-  if (auto done = catch_up(scenario, run); !done) return done;
+  if (!scenario.follow(run, run.progress_callback())) return run.stopped();
   const bool changes = !arguments.captures().empty();
   if (changes && run.is_lab_run()) {
     return fail(Errc::InvalidState,

@@ -98,20 +98,24 @@ Result<UserLines> EditableScenario::exact_lines_of(const script::Interpreter& ru
   if (known.is_exact) return known.lines;
   sim::Timeline timeline = run.timeline();
   if (branch != timeline.branch()) (void)timeline.switch_to(timeline.branches()[branch].name);
-  auto lines = exact_lines(timeline, timeline.config(), known.lines, progress);
-  if (lines) give_ids(*lines);
-  return lines;
+  auto exact = exact_lines(timeline, timeline.config(), known.lines, progress);
+  if (!exact) return fail(exact.error());
+  give_ids(exact->lines);
+  // The player has seen every step, which spares witness() a replay of its own.
+  if (branch == branch_)
+    observation_ = Observation{branch, exact->player.world(), exact->player.witness()};
+  return std::move(exact->lines);
 }
 
 Result<EditableScenario::Version> EditableScenario::current_version(
     const script::Interpreter& run, const ProgressCallback& progress) {
   if (!follow_all(run, progress)) return edit_stopped();
   if (!refusal_.empty()) return fail(Errc::Unsupported, refusal_);
+  auto exact = exact_lines_of(run, branch_, progress);
+  if (!exact) return exact.error().code == Errc::Budget ? edit_stopped() : fail(exact.error());
   while (!witness(run, 256)) {
     if (!progress.lasts(0, 0)) return edit_stopped();
   }
-  auto exact = exact_lines_of(run, branch_, progress);
-  if (!exact) return exact.error().code == Errc::Budget ? edit_stopped() : fail(exact.error());
   Version out{.lines = *std::move(exact), .offered = offered(), .edition = run.edition()};
   const WitnessedRun seen = witnessed(run);
   for (const UserLine& line : lines()) out.results[line.id] = result_of(line, seen);
@@ -317,7 +321,13 @@ Result<void> EditableScenario::open(script::Interpreter& run, UserLines lines,
   const auto config = config_of(cluster_in(lines).text, server::kServerModel);
   if (!config) return fail(config.error());
   LinePlayer player(*config, LinePlayer::Use::Shown);
-  if (!player.play_all(lines, progress)) return fail(Errc::Budget, "opening was stopped");
+  std::size_t played = 0;
+  const ProgressCallback by_lines{[&](std::uint64_t /*steps*/, std::uint64_t /*all*/) {
+    return progress.lasts(played, lines.size());
+  }};
+  for (; played < lines.size(); ++played) {
+    if (!player.play(lines[played], by_lines)) return fail(Errc::Budget, "opening was stopped");
+  }
   run.adopt(sim::Timeline(*config));
   start_over(run);
   run.continue_as(player.run().timeline(), {{&player.run(), 0}});

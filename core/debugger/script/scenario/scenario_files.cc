@@ -146,8 +146,9 @@ Result<std::vector<std::string>> EditableScenario::script_lines(const script::In
           script::cluster_line(timeline.config());
     }
     lines = exact_lines(timeline, timeline.config(), *lines, progress)
-                .and_then(
-                    [&](const UserLines& exact) { return without_failures(run, exact, progress); });
+                .and_then([&](const ExactLines& exact) {
+                  return without_failures(run, exact.lines, progress);
+                });
   }
   if (!lines) return lines.error().code == Errc::Budget ? canceled() : fail(lines.error());
   std::vector<std::string> out;

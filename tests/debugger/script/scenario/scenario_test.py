@@ -199,6 +199,25 @@ class WholeRecord(unittest.TestCase):
         self.assertEqual(last_printed(*undone, "scenario redo", "print leader.contents"), '["a=2", "m=1"]')
         self.assertEqual(last_printed(*undone, "switch other", "print leader.contents"), '["a=1", "o=2", "o2=1"]')
 
+    def test_an_edit_stores_the_old_steps_once_for_all_other_branches(self):
+        def stored_steps(*lines):
+            console(*lines, f"save {path('stored.orrery')}")
+            return len(re.findall(r"  \w{8}$", Path(path("stored.orrery")).read_text(), re.MULTILINE))
+
+        start = ["cluster 3", "settle", "repeat 20 put k% v"]
+        session = list(start)
+        for i in range(12):
+            session += [f"branch b{i}", f"put b {i}", "switch main", *[f"put m {i}"] * (i % 2)]
+        edit = "scenario insert 3 put e 1"
+        edits = [edit, "scenario insert 3 put f 1"]
+        self.assertLess(stored_steps(*session, *edits), 2 * stored_steps(*session))
+        self.assertEqual(stored_steps(*session, *edits, "scenario undo", "scenario undo"), stored_steps(*session))
+        # The first branch holds the steps that its siblings share, until it is edited too.
+        for changes in (edits, [*edits, "switch b0", edit]):
+            for branch in ("switch b1", "switch b7", "switch b11"):
+                self.assertEqual(digest_after(*session, *changes, branch), digest_after(*session, branch))
+                self.assertEqual(last_listing(*session, *changes, branch), last_listing(*session, branch))
+
     def test_another_cluster_keeps_the_other_branches(self):
         session = ["cluster 3", "settle", "branch other", "put o 1", "switch main", "put m 1"]
         larger = [*session, "scenario edit 1 cluster 5"]

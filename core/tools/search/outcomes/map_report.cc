@@ -131,9 +131,10 @@ std::string tried_text(OutcomeMap& map, std::size_t during) {
     return line.kind == scenario::UserLine::Kind::Fault ||
            line.kind == scenario::UserLine::Kind::WaitingFault;
   });
-  return text("Tried {}{} with one {}fault: {}.",
+  return text("Tried {}{} with one {}fault: {}.{}",
               map.tried(during) == all ? "" : text("{} of ", map.tried(during)),
-              count_text(all, "run"), has_fault ? "more " : "", joined(faults, ", "));
+              count_text(all, "run"), has_fault ? "more " : "", joined(faults, ", "),
+              map.tried(during) == all ? "" : " The bands are estimates.");
 }
 
 std::string map_text(OutcomeMap& map, std::size_t subject, std::size_t during) {

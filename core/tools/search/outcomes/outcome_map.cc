@@ -14,8 +14,13 @@ namespace {
 
 using ClientKind = result::ClientResult::Kind;
 
-// A wider sheet is filled in several passes, so that its whole width shows early.
-constexpr std::size_t kColumnsInOnePass = 200;
+// A row is first tried at so many even intervals, so that its whole width shows early.
+constexpr std::size_t kCoarseIntervals = 8;
+
+// `untried` is the number of columns between two that have been tried.
+bool is_coarse_gap(std::size_t untried, std::size_t columns) {
+  return untried * kCoarseIntervals > columns;
+}
 
 LineOutcome failure_outcome(const result::ClientResult& result) {
   switch (result.effect) {
@@ -78,14 +83,13 @@ std::optional<LineOutcome> trial_outcome(const FaultTrial& trial) {
   return std::nullopt;
 }
 
-// The column that a row tries as its n-th.
-std::size_t column_at(std::size_t n, std::size_t columns) {
-  const std::size_t passes = columns / kColumnsInOnePass + 1;
-  for (std::size_t pass = 0;; ++pass) {
-    const std::size_t in_pass = (columns - pass + passes - 1) / passes;
-    if (n < in_pass) return pass + n * passes;
-    n -= in_pass;
-  }
+// Whether the last band is a narrow untried gap, with this outcome before it too. Until the gap is tried, one band
+// covers it.
+bool bridges_gap(const std::vector<Band>& bands, const LineOutcome& next, std::size_t columns) {
+  if (bands.size() < 2) return false;
+  const Band& gap = bands.back();
+  return gap.outcome.verdict == CellVerdict::Untried && bands[bands.size() - 2].outcome == next &&
+         !is_coarse_gap(gap.last - gap.first + 1, columns);
 }
 
 struct FoldedRow {
@@ -226,12 +230,39 @@ bool OutcomeMap::has_fix(const ProgressCallback& progress) {
   return fixed_.has_value();
 }
 
+// The two ends come first. Then a row halves its widest gap: first the coarse gaps, then those in which the outcome
+// changes, and then the rest.
+std::size_t OutcomeMap::next_column(const Row& row) {
+  const std::vector<Cell>& cells = row.cells;
+  if (row.tried < 2) return row.tried == 0 ? 0 : cells.size() - 1;
+  const auto are_alike = [](const Cell& a, const Cell& b) {
+    return a.outcome == b.outcome &&
+           std::ranges::equal(a.changes, b.changes, [](const Change& x, const Change& y) {
+             return x.line == y.line && x.outcome == y.outcome;
+           });
+  };
+  std::size_t out = 0;
+  std::pair<int, std::size_t> best;  // urgency and width
+  for (std::size_t left = 0, right = 1; right < cells.size(); ++right) {
+    if (cells[right].verdict == CellVerdict::Untried) continue;
+    const std::size_t untried = right - left - 1;
+    int urgency = are_alike(cells[left], cells[right]) ? 0 : 1;
+    if (is_coarse_gap(untried, cells.size())) urgency = 2;
+    if (untried > 0 && std::pair(urgency, untried) > best) {
+      best = {urgency, untried};
+      out = (left + right) / 2;
+    }
+    left = right;
+  }
+  return out;
+}
+
 bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
   Sheet& own = sheet(during);
   const std::vector<FaultMoment>& moments = baseline_.moments(during);
   const auto row = std::ranges::min_element(own.rows, {}, &Row::tried);
   if (row == own.rows.end() || row->tried == moments.size()) return false;
-  const std::size_t column = column_at(row->tried, moments.size());
+  const std::size_t column = next_column(*row);
   const FaultMoment& moment = moments[column];
   // With the fix, the same event may fall on another step.
   const AddedCommand by_event{during, anchored(moment, row->fault)};
@@ -261,6 +292,7 @@ std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) cons
     const LineOutcome& other = outcomes_[is_changed ? change->outcome : cell.outcome];
     const LineOutcome& outcome = !is_changed && cell.verdict == CellVerdict::Usual ? usual : other;
     const Nanos latency = is_changed ? change->latency : Nanos(0);
+    if (bridges_gap(out, outcome, row.cells.size())) out.pop_back();
     if (out.empty() || out.back().outcome != outcome)
       out.push_back({column, column, outcome, latency, latency});
     out.back().last = column;

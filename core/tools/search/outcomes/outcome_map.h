@@ -1,6 +1,7 @@
 // OutcomeMap answers "What could go wrong?". It has a sheet for each line of a scenario: a row for each fault, and a
 // column for each moment of that line. A cell is one trial, and remembers the result of every line. So one sheet can
-// be read for any line's outcomes, which lie in a few bands. Every cell is played; none is inferred from its neighbors.
+// be read for any line's outcomes, which lie in a few bands. A sheet is tried from coarse to fine, and in the end every
+// cell has been played. Until then, a band also covers the narrow gaps between its tried cells.
 #pragma once
 
 #include <cstddef>
@@ -111,6 +112,8 @@ class OutcomeMap {
   };
 
   Sheet& sheet(std::size_t during);
+  // requires: the row has an untried cell
+  static std::size_t next_column(const Row& row);
   std::uint32_t interned(const LineOutcome& outcome);
   Cell cell_of(const FaultTrial& trial, bool is_fixed, std::size_t during);
   void note_breach(const FaultTrial& trial, std::size_t during);

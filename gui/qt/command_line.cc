@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstdio>
 #include <cstdlib>
 #include <unistd.h>
@@ -15,6 +16,7 @@
 #include <QImageReader>
 #include <QScreen>
 #include <QTextStream>
+#include <QTimer>
 
 #include "base/allocator.h"
 #include "base/orrery_version.h"
@@ -201,6 +203,11 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   window.remember_settings();
   override_saved_settings(window, parser, order);
   window.set_motion(Motion::Moves);
+  // Opening processes events, so a file that takes longer than this shows its progress in the window.
+  constexpr std::chrono::milliseconds kLongestWaitForWindow(300);
+  QTimer::singleShot(kLongestWaitForWindow, &window, [&window] {
+    if (window.isHidden()) window.show();
+  });
   QStringList given = parser.positionalArguments();
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
   const std::string word = given.size() == 1 ? given.front().toStdString() : "";

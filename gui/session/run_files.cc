@@ -24,17 +24,14 @@ namespace orrery::gui {
 
 namespace {
 
-// Checks the invariants over the whole run, so that violations show as soon as it is open. The cursor stays.
+// Checks the invariants up to the cursor, so that violations show as soon as the run is open.
 void look_through(course::FileSession& run, const ProgressCallback& progress_callback) {
-  constexpr std::size_t kAtOnce = 500;  // steps
   script::Interpreter& at = run.interpreter();
-  const std::size_t end = at.timeline().position();
-  for (std::size_t next = 0; next < end && progress_callback.lasts(next, end); next += kAtOnce) {
-    if (!at.go_to(next)) break;
-    at.report(false);
-  }
-  (void)at.go_to(end);
+  if (at.monitor().log().catch_up(at.timeline(), progress_callback)) at.report(false);
 }
+
+// A longer script is shown first, and its invariants are checked between repaints.
+constexpr std::size_t kStepsCheckedOnOpening = 30'000;
 
 // A script waits for Continue, but must not wait on the default cluster if it has its own. Opening starts no program.
 // Returns the line that was played, if any.
@@ -241,7 +238,8 @@ Result<void> RunFiles::open_script(const std::string& file, Stepping stepping) {
   host_.work("Opening.", [&](const ProgressCallback& progress_callback) {
     run->set_progress_callback(progress_callback);
     opened = run->open_scenario(*script);
-    if (opened) look_through(*run, progress_callback);
+    if (opened && run->interpreter().timeline().position() <= kStepsCheckedOnOpening)
+      look_through(*run, progress_callback);
   });
   if (!opened) return opened.error().code == Errc::Budget ? opened : open_lab(file, stepping);
   RunDocument next =

@@ -413,6 +413,47 @@ TEST_F(ScenarioPanelsTest, EscapeStopsTheMapAndLeavesItsCellsUntried) {
   EXPECT_FALSE(panels().shows_map());
 }
 
+TEST_F(ScenarioPanelsTest, TheMapShowsEveryBandAfterAThirdOfItsRuns) {
+  on.type("cluster 3|settle|put a 1");
+  auto baseline =
+      outcomes::Baseline::play(on.timeline().config(), on.session().scenario().lines(), {}, {});
+  ASSERT_TRUE(baseline);
+  outcomes::OutcomeMap map(*std::move(baseline), outcomes::default_fault_choices());
+  const auto outline = [&] {
+    std::vector<std::string> out;
+    for (const outcomes::MapRow& row : map.rows(2, 2)) {
+      for (const outcomes::Band& band : row.bands)
+        out.push_back(text("{} from {}: {}", row.title, band.first, band.outcome.label));
+    }
+    return out;
+  };
+  while (map.tried(2) < map.cells(2) / 3) ASSERT_TRUE(map.advance(2));
+  const std::vector<std::string> early = outline();
+  while (map.advance(2)) {
+  }
+  EXPECT_EQ(map.tried(2), map.cells(2));
+  EXPECT_EQ(early, outline());
+}
+
+TEST_F(ScenarioPanelsTest, TheResultsOfManyLinesReadTheCallsTwice) {
+  on.type("cluster 3|settle|repeat 30 lease grant 2|lease revoke L2|repeat 30 get k%|run 5s");
+  finish();
+  const scenario::EditableScenario& all = on.session().scenario();
+  const scenario::WitnessedRun seen = all.witnessed(on.interpreter());
+  std::vector<std::string> results;
+  for (const scenario::UserLine& line : all.lines()) results.push_back(result_of(line, seen).text);
+  EXPECT_EQ(results[2], "29 of 30: lease L1; its lease has expired");
+  EXPECT_EQ(results[4], "OK, 30 requests");
+  EXPECT_EQ(seen.calls.passes(), 2U);
+}
+
+TEST_F(ScenarioPanelsTest, ALongScriptIsShownBeforeItsInvariantsAreChecked) {
+  ASSERT_TRUE(on.files().open({on.write("long.crank", "cluster 3\nrepeat 500 put k% v\n")}));
+  EXPECT_TRUE(on.has_pending_checks());
+  on.advance_checks(SIZE_MAX);
+  EXPECT_FALSE(on.has_pending_checks());
+}
+
 TEST_F(ScenarioPanelsTest, AScriptWithoutNarrationOpensAsItsScenario) {
   ASSERT_TRUE(
       on.files().open({on.write("mine.crank", "cluster 3\ncontinue within 2s\nput a 1\n")}));

@@ -70,11 +70,12 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
   const std::size_t length = timeline.branches()[branch_].length();
   bool should_thin = false;
   while (at < position) {
-    const sim::World before = state.world;
+    invariants::CheckedStep step{
+        .before = invariants::PreviousState(state.world, timeline.action_before(at + 1))};
     sim::walk_on(timeline, at, state.world);
     ++at;
     // Scripts count a panic only while the member is down, so violations() takes panics from the current state.
-    invariants::CheckedStep step = invariants::check_step(state.checks, before, state.world);
+    invariants::finish_step(state.checks, step, state.world);
     for (Violation& one : step.violations) {
       state.found.push_back({at, std::move(one)});
     }

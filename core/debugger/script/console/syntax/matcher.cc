@@ -175,8 +175,12 @@ Result<void> Matcher::element(const UsageElement& element) {
       note(element);
       return unexpected_here();
     case ElementKind::Repeat: {
-      auto done = sequence(element.branches.front());
-      while (done && starts(element)) done = sequence(element.branches.front());
+      // A flag must not pass for one more of the element.
+      const auto once = [&] {
+        return sequence(element.branches.front()).and_then([&] { return flags(); });
+      };
+      auto done = once();
+      while (done && starts(element)) done = once();
       if (done) note(element);
       return done;
     }

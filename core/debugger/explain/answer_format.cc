@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "compat/bug_lookup.h"
 #include "explain/answer.h"
+#include "explain/markdown.h"
 #include "explain/other_run_time.h"
 #include "explain/step_link.h"
 
@@ -116,24 +117,6 @@ std::vector<std::string> remedy_lines(const Remedy& one) {
   if (!one.limit.empty()) out.push_back("Limit: " + one.limit);
   out.push_back("Price: " + one.price);
   return out;
-}
-
-// Keys and values are the users' text, and must not become markup. That includes the backquotes around a command,
-// which a key could close.
-std::string markdown_text(std::string_view plain) {
-  constexpr std::string_view kMarkup = "\\`*_[]<>&|~#!@$";
-  std::string out;
-  for (const char letter : valid_utf8(plain)) {
-    if (kMarkup.contains(letter)) out += '\\';
-    out += letter == '\n' || letter == '\r' ? ' ' : letter;
-  }
-  return out;
-}
-
-std::string fenced(std::string_view code) {
-  std::string fence = "```";
-  while (code.contains(fence)) fence += '`';
-  return text("{}\n{}{}{}\n", fence, code, code.ends_with('\n') ? "" : "\n", fence);
 }
 
 std::string seconds_text(Nanos time, bool is_fine) {

@@ -22,7 +22,7 @@ void ScriptNarration::add(const LabScene& scene, const script::Interpreter& run)
       words += text("\n{}) {}", i + 1, ask->choices[i]);
   }
   if (const script::Arguments* mark = script::arguments_of(scene.command.body, "mark"))
-    words = "Mark: " + mark->text("NAME");
+    words = "Mark: " + script::mark_of(*mark, "", 0).label();
   if (!words.empty()) {
     passages_.push_back(
         {run.timeline().position(), words, is_command(scene.command.body, {"reveal"})});

@@ -293,23 +293,24 @@ std::string run_html(const sim::Timeline& timeline, int level) {
 }
 
 std::string shared_page(const std::string& title, const sim::Timeline& timeline,
-                        const std::string& narration) {
+                        const std::string& narration, const SharedMarks& marks) {
   const script::SavedRun run = script::record(timeline);
   return whole_page(title, narration + describe_run(run, timeline, 2, why_section(timeline)) +
-                               std::string(kGoOn) + script::embed_run(script::to_text(run)));
+                               std::string(kGoOn) + embed_marked_run(run, marks));
 }
 
 Result<std::string> living_page(std::string_view shell, const std::string& title,
                                 const sim::Timeline& timeline, std::size_t at,
-                                const std::string& narration) {
+                                const std::string& narration, const SharedMarks& marks) {
   const script::SavedRun run = script::record(timeline);
-  const std::string shared = text(
-      "<section id=\"shared\" data-at=\"{}\">\n<h1>{}</h1>\n{}</section>\n", at, html_text(title),
-      narration + describe_run(run, timeline, 2, why_section(timeline)) + std::string(kGoOn));
+  const std::string shared =
+      text("<section id=\"shared\"{}>\n<h1>{}</h1>\n{}</section>\n", opening_attributes(at, marks),
+           html_text(title),
+           narration + describe_run(run, timeline, 2, why_section(timeline)) + std::string(kGoOn));
   std::string page(shell);
   const bool is_shell =
       replace_once(page, "<title>A cluster</title>", text("<title>{}</title>", html_text(title))) &&
-      replace_once(page, "<!-- shared -->", shared + script::embed_run(script::to_text(run)));
+      replace_once(page, "<!-- shared -->", shared + embed_marked_run(run, marks));
   if (!is_shell) {
     return fail(Errc::InvalidArgument,
                 "this HTML file is not Orrery's web app, so a run cannot be embedded in it; run "

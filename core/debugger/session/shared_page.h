@@ -9,13 +9,14 @@
 #include <string_view>
 
 #include "base/result.h"
+#include "session/shared_marks.h"
 #include "sim/timeline.h"
 
 namespace orrery::course {
 
 // A text-only page of the run, up to the timeline's cursor. `narration` is HTML (script_narration.h).
 std::string shared_page(const std::string& title, const sim::Timeline& timeline,
-                        const std::string& narration = {});
+                        const std::string& narration = {}, const SharedMarks& marks = {});
 
 // The body for one run, for a page that shows several. `level` is the heading level, with 2 for <h2>.
 std::string run_html(const sim::Timeline& timeline, int level);
@@ -27,7 +28,7 @@ std::string whole_page(const std::string& title, const std::string& body,
 // valid.
 Result<std::string> living_page(std::string_view shell, const std::string& title,
                                 const sim::Timeline& timeline, std::size_t at,
-                                const std::string& narration = {});
+                                const std::string& narration = {}, const SharedMarks& marks = {});
 
 // The step to show first: the one that violated an invariant, else the one with a remark, else the last.
 std::size_t moment_that_matters(const sim::Timeline& timeline);

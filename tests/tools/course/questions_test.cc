@@ -56,7 +56,7 @@ TEST(Questions, EveryQuestionsScriptMeetsItsExpectationsAndMarksItsKeyStep) {
       ASSERT_FALSE(scene.outcome.error) << scene.outcome.error->detail;
     }
     EXPECT_GE(play->held(), 1U) << one.file;
-    EXPECT_TRUE(go_to_mark(play->session().interpreter(), "here")) << one.file;
+    EXPECT_TRUE(script::find_mark(play->session().interpreter(), "here").has_value()) << one.file;
   }
   std::filesystem::current_path(ORRERY_SOURCE_DIR);
   std::filesystem::remove_all(folder);

@@ -88,7 +88,7 @@ Result<script::Command> command_of(const UserLine& line) {
 }
 
 std::string name_in(const UserLine& line) {
-  if (line.kind != UserLine::Kind::Invariant && line.kind != UserLine::Kind::Mark) return {};
+  if (line.kind != UserLine::Kind::Invariant) return {};
   const auto command = command_of(line);
   const script::Arguments& arguments = get<script::PlainCommand>(command->body).arguments;
   const std::string name = arguments.text("NAME:");

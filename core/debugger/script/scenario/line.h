@@ -55,7 +55,7 @@ std::optional<UserLine> wait_of_continue(const script::CommandBody& body);
 Result<UserLine> parse_line(const std::string& text);
 // The command of a line. Errors: Syntax, also for a comment.
 Result<script::Command> command_of(const UserLine& line);
-// The name that an `always`, a `forget` or a `mark` is about. Empty for other lines.
+// The name that an `always` or a `forget` is about. Empty for other lines.
 std::string name_in(const UserLine& line);
 // Whether the line has a password that cannot be replaced by its hash, as in `repeat 3 user add u%:secret`.
 bool shows_password(const UserLine& line, const sim::WorldConfig& config);

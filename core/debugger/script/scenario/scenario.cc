@@ -7,6 +7,7 @@
 #include "script/console/release_options.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
+#include "script/scenario/mark_lines.h"
 #include "script/scenario/own_snapshots.h"
 #include "script/scenario/standing_lines.h"
 #include "script/scenario/step_spelling.h"
@@ -249,7 +250,7 @@ bool EditableScenario::follow(const script::Interpreter& run, const ProgressCall
     add_standing_lines(at_end, end, 0);
   }
   BranchLines& listed = branches_.at(branch_);
-  add_mark_lines(run, listed.lines);
+  spell_marks(run, listed.lines);
   give_ids(listed.lines);
   listed.gapless = listed.lines.size();
   return true;

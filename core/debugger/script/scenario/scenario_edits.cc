@@ -5,6 +5,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/scenario/exact_replay.h"
+#include "script/scenario/mark_lines.h"
 #include "script/scenario/scenario.h"
 
 namespace orrery::scenario {
@@ -15,10 +16,11 @@ struct EditableScenario::Version {
   std::map<std::uint64_t, LineResult> results = {};  // by the line's ID
   std::vector<std::string> offered = {};
   std::uint64_t edition = 0;
+  script::MarkSet marks = {};
   // -- what the change did
   bool changes_cluster = false;
-  std::vector<script::TimelineMark> lost_marks = {};
   // -- right after it
+  script::MarkSet next_marks = {};
   std::uint64_t next_id = 0;
   std::uint64_t next_edition = 0;
   std::vector<std::size_t> lengths = {};  // of the branches
@@ -53,40 +55,24 @@ UserLines with_cluster(UserLines lines, const std::string& cluster) {
   return lines;
 }
 
-const UserLine* last_mark_line(const UserLines& lines, const std::string& name) {
-  const auto found = std::ranges::find_if(lines.rbegin(), lines.rend(), [&](const UserLine& line) {
-    return line.kind == UserLine::Kind::Mark && name_in(line) == name;
+// Marks are no edits, so the lines of an earlier version get today's.
+UserLines with_marks_of(UserLines lines, UserLines source) {
+  std::erase_if(lines, [](const UserLine& one) { return one.kind == UserLine::Kind::Mark; });
+  std::erase_if(source, [](const UserLine& one) {
+    return one.is_aside() && one.kind != UserLine::Kind::Mark;
   });
-  return found == lines.rend() ? nullptr : &*found;
+  return with_asides(std::move(lines), source);
 }
 
-// A mark goes where its line goes. One within a line has none, and stays if the first `common` steps include it.
-void move_marks(const std::string& branch, const UserLines& old_lines, const UserLines& lines,
-                std::size_t common, script::MarkSet& marks,
-                std::vector<script::TimelineMark>& lost) {
-  for (const script::TimelineMark& mark : std::exchange(marks, {}).all()) {
-    const UserLine* line = last_mark_line(lines, mark.name);
-    if (mark.branch != branch ||
-        (line == nullptr && last_mark_line(old_lines, mark.name) == nullptr)) {
-      mark.branch != branch || mark.position <= common ? marks.put(mark) : lost.push_back(mark);
-    } else if (line != nullptr) {
-      marks.put({mark.name, branch, line->end});
-    }
-  }
-  // A line that the branch has inherited does not take the mark away from its parent.
-  for (const UserLine& line : lines) {
-    if (line.kind != UserLine::Kind::Mark) continue;
-    const std::string name = name_in(line);
-    if (marks.find(name) == nullptr || last_mark_line(old_lines, name) == nullptr)
-      marks.put({name, branch, last_mark_line(lines, name)->end});
-  }
-}
-
-std::string remark_on_lost(const std::vector<script::TimelineMark>& marks) {
+std::string remark_on_lost(const script::MarkSet& before, const script::MarkSet& after) {
   std::vector<std::string> names;
-  names.reserve(marks.size());
-  for (const script::TimelineMark& mark : marks) names.push_back(mark.name);
-  return names.empty() ? "" : text("these marks have no place any more: {}", joined(names, ", "));
+  for (const script::TimelineMark& mark : after.all()) {
+    const script::TimelineMark* old = before.find(mark.name);
+    if (!mark.lost.empty() && old != nullptr && old->lost.empty()) names.push_back(mark.name);
+  }
+  return names.empty()
+             ? ""
+             : text("these marks stay, but their events no longer happen: {}", joined(names, ", "));
 }
 
 }  // namespace
@@ -116,7 +102,10 @@ Result<EditableScenario::Version> EditableScenario::current_version(
   while (!witness(run, 256)) {
     if (!progress.lasts(0, 0)) return edit_stopped();
   }
-  Version out{.lines = *std::move(exact), .offered = offered(), .edition = run.edition()};
+  Version out{.lines = *std::move(exact),
+              .offered = offered(),
+              .edition = run.edition(),
+              .marks = run.marks()};
   const WitnessedRun seen = witnessed(run);
   for (const UserLine& line : lines()) out.results[line.id] = result_of(line, seen);
   return out;
@@ -194,8 +183,7 @@ Result<std::string> EditableScenario::replace(script::Interpreter& run, UserLine
     return timeline.error().code == Errc::Budget ? edit_stopped() : fail(timeline.error());
   for (const auto& [no, one] : *replayed) {
     const std::size_t common = *config == config_ ? common_steps(old, no, *timeline, no) : 0;
-    move_marks(old.branches()[no].name, branches_.at(no).lines, one.lines, common, run.marks(),
-               before.lost_marks);
+    move_marks({no, old, branches_.at(no).lines, *timeline, one.lines, common}, run.marks());
   }
   run.continue_as(*std::move(timeline), origins);
   config_ = *config;
@@ -204,7 +192,8 @@ Result<std::string> EditableScenario::replace(script::Interpreter& run, UserLine
   before.next_id = next_id_;
   before.next_edition = run.edition();
   before.lengths = branch_lengths(run.timeline());
-  return remark_on_lost(before.lost_marks);
+  before.next_marks = run.marks();
+  return remark_on_lost(before.marks, run.marks());
 }
 
 Result<std::string> EditableScenario::edit(script::Interpreter& run, UserLines lines,
@@ -242,7 +231,7 @@ void EditableScenario::join_last_edits() {
   undo.pop_back();
   Version both = *undo.back();
   both.changes_cluster = both.changes_cluster || last->changes_cluster;
-  both.lost_marks.insert(both.lost_marks.end(), last->lost_marks.begin(), last->lost_marks.end());
+  both.next_marks = last->next_marks;
   both.next_id = last->next_id;
   both.next_edition = last->next_edition;
   both.lengths = last->lengths;
@@ -286,15 +275,15 @@ Result<std::string> EditableScenario::return_to(script::Interpreter& run,
   const bool is_untouched = run.edition() == wanted->next_edition &&
                             lines.size() == wanted->lines.size() &&
                             branch_lengths(run.timeline()) == wanted->lengths;
-  auto remark = replace(run, std::move(lines), *present, progress);
+  auto remark = replace(run, with_marks_of(std::move(lines), this->lines()), *present, progress);
   if (!remark) return remark;
   if (is_untouched) run.set_edition(present->next_edition = wanted->edition);
-  for (const script::TimelineMark& mark : wanted->lost_marks) {
-    const auto branch =
-        std::ranges::find(run.timeline().branches(), mark.branch, &sim::Branch::name);
-    if (run.marks().find(mark.name) == nullptr && mark.position <= branch->length())
-      run.marks().put(mark);
-  }
+  // An edit of the cluster on another branch has given these lines other steps.
+  if (cluster_in(this->lines()).text == cluster_in(wanted->lines).text)
+    restore_marks(wanted->marks, wanted->next_marks, present->marks, run.marks());
+  present->next_marks = run.marks();
+  remark = remark_on_lost(present->marks, run.marks());
+  follow(run);
   BranchLines& listed = branches_.at(branch_);
   listed.offered = wanted->offered;
   (listed.*from).pop_back();

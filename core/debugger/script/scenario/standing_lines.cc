@@ -94,18 +94,4 @@ bool insert_aside(UserLine aside, UserLines& lines) {
   return true;
 }
 
-void add_mark_lines(const script::Interpreter& run, UserLines& lines) {
-  const std::string& branch = run.timeline().branches()[run.timeline().branch()].name;
-  for (const script::TimelineMark& mark : run.marks().all()) {
-    if (mark.branch != branch || run.is_lab_run()) continue;
-    const auto is_its_line = [&](const UserLine& line) {
-      return line.kind == UserLine::Kind::Mark && name_in(line) == mark.name;
-    };
-    const auto last = std::ranges::find_if(lines.rbegin(), lines.rend(), is_its_line);
-    if (last != lines.rend() && last->end == mark.position) continue;
-    std::erase_if(lines, is_its_line);
-    insert_aside(standing_line("mark " + mark.name, UserLine::Kind::Mark, mark.position), lines);
-  }
-}
-
 }  // namespace orrery::scenario

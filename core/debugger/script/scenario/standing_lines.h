@@ -1,4 +1,4 @@
-// An invariant, a mark and a fault that waits for a condition belong to the whole run, and lines to a branch.
+// An invariant and a fault that waits for a condition belong to the whole run, and lines to a branch.
 // After a rewind or a `switch`, these functions make a branch's lines say what is in force on it.
 #pragma once
 
@@ -14,8 +14,6 @@ namespace orrery::scenario {
 // fault can no longer fire here moves from `lines` to `later`. requires: the cursor is at the branch's end
 UserLines missing_lines(const script::Interpreter& run, std::size_t position, UserLines& lines,
                         std::vector<std::string>& later);
-// Gives a line to each mark of the current branch that is between two lines. requires: the lines have no gap
-void add_mark_lines(const script::Interpreter& run, UserLines& lines);
 // Adds an aside after the lines that end at its position. Returns false if that is within a line.
 bool insert_aside(UserLine aside, UserLines& lines);
 UserLine line_stating(const script::WatchedInvariant& invariant, std::size_t position);

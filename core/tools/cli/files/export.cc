@@ -11,6 +11,7 @@
 #include "session/file_session.h"
 #include "session/script_narration.h"
 #include "session/script_player.h"
+#include "session/shared_marks.h"
 
 namespace orrery::cli {
 
@@ -24,7 +25,9 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
   if (is_saved) {
     auto timeline = course::read_and_replay(what);
     if (!timeline) return fail(timeline.error());
-    return LoadedRun{.timeline = std::move(*timeline)};
+    auto marks = course::marks_saved_in(what, *timeline);
+    if (!marks) return fail(marks.error());
+    return LoadedRun{.timeline = std::move(*timeline), .marks = *std::move(marks)};
   }
   auto play = course::ScriptPlayer::open(*file);
   if (!play) return fail(play.error());
@@ -38,9 +41,10 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
   }
   report_diverted_files(play->session());
   if (!played && played.error().code != Errc::Expectation) return fail(played.error());
-  LoadedRun run{.timeline = play->session().interpreter().timeline(),
+  const script::Interpreter& played_run = play->session().interpreter();
+  LoadedRun run{.timeline = played_run.timeline(),
                 .narration = narration.html(),
-                .marks = play->session().interpreter().marks().all()};
+                .marks = course::marks_on_branch(played_run.timeline(), played_run.marks())};
   if (played) return run;
   run.status = stopped(played.error());
   err(text("The script stopped at the failure above, so the output ends at step {}.\n",

@@ -1,4 +1,6 @@
 // Implements `orrery share`, which exports a run as a self-contained HTML page.
+#include <algorithm>
+
 #include "anonymize/shareable_run.h"
 #include "base/strings/shell_quote.h"
 #include "base/strings/split.h"
@@ -22,14 +24,15 @@ std::string bare_name(const std::string& file) {
 }
 
 Result<std::optional<std::size_t>> opening_step(const std::string& at, const LoadedRun& run) {
-  if (at.empty()) return std::nullopt;
+  const auto slide = std::ranges::find_if(run.marks, &script::TimelineMark::is_slide);
+  if (at.empty()) return slide == run.marks.end() ? std::nullopt : std::optional(slide->position);
   std::optional<std::size_t> step = whole_number<std::size_t>(at);
   for (const script::TimelineMark& mark : run.marks) {
     if (!step && mark.name == at) step = mark.position;
   }
   if (!step) {
     return fail(Errc::InvalidArgument,
-                text("--at {}: expected a step number, or the name of a script's mark", at));
+                text("--at {}: expected a step number, or the name of a mark", at));
   }
   if (*step <= run.timeline.position()) return step;
   return fail(Errc::InvalidArgument,
@@ -39,10 +42,10 @@ Result<std::optional<std::size_t>> opening_step(const std::string& at, const Loa
 // Without the web app, the page has only text.
 Result<std::string> page_of(const std::string& title, const std::string& shell,
                             const sim::Timeline& timeline, std::optional<std::size_t> at,
-                            const std::string& narration) {
-  if (shell.empty()) return course::shared_page(title, timeline, narration);
+                            const std::string& narration, const course::SharedMarks& marks) {
+  if (shell.empty()) return course::shared_page(title, timeline, narration, marks);
   return course::living_page(shell, title, timeline,
-                             at ? *at : course::moment_that_matters(timeline), narration);
+                             at ? *at : course::moment_that_matters(timeline), narration, marks);
 }
 
 anonymize::SharedData shared_data(const ShareOptions& options) {
@@ -91,7 +94,8 @@ int share(const ShareOptions& options) {
   }
   // Free text cannot be anonymized.
   const auto page =
-      page_of(title, shell, shared->timeline, *at, shared->pseudonyms ? "" : run->narration);
+      page_of(title, shell, shared->timeline, *at, shared->pseudonyms ? "" : run->narration,
+              shared->pseudonyms ? course::without_words(run->marks) : run->marks);
   if (!page) return stopped(page.error());
   if (const auto clean = shared->check({.html = *page, .title = title, .web_app = shell}); !clean)
     return stopped(no_page(clean.error(), options));

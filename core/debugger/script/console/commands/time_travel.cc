@@ -48,11 +48,47 @@ Result<void> forward(Interpreter& on, const Arguments& arguments) {
 
 Result<void> jump(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("COUNT")) return on.go_to(arguments.count("COUNT", 0));
-  return go_to_mark(on, arguments.text("NAME"));
+  return find_mark(on, arguments.text("NAME")).and_then([&](const TimelineMark& mark) {
+    if (!mark.warning().empty()) on.note(mark.warning());
+    return on.go_to(mark.branch, mark.position);
+  });
 }
 
 Result<void> mark(Interpreter& on, const Arguments& arguments) {
-  mark_cursor(on, arguments.text("NAME"));
+  const sim::Timeline& timeline = on.timeline();
+  if (arguments.count("--back", 0) > timeline.position()) {
+    return fail(Errc::InvalidState,
+                text("there are only {} steps before the current one", timeline.position()));
+  }
+  TimelineMark made =
+      mark_of(arguments, timeline.branches()[timeline.branch()].name, timeline.position());
+  if (made.name.empty()) made.name = on.marks().unused_name();
+  on.marks().put(made);
+  on.note(text("{} is step {}", made.name, made.position));
+  return {};
+}
+
+void list_marks(Interpreter& on) {
+  if (on.marks().empty()) on.print("there are no marks; `mark` makes one");
+  for (const TimelineMark& one : on.marks().all()) {
+    on.print(text("{}: step {} of {}{}", one.name, one.position, one.branch,
+                  one.title.empty() ? "" : ", " + word_text(one.title)));
+    if (!one.warning().empty()) on.print("  " + one.warning());
+  }
+}
+
+Result<void> marks(Interpreter& on, const Arguments& arguments) {
+  if (!arguments.has("NAME")) return list_marks(on), Result<void>();
+  auto mark = find_mark(on, arguments.text("NAME"));
+  if (!mark) return fail(mark.error());
+  if (arguments.has("delete")) return on.marks().erase(mark->name), Result<void>();
+  if (arguments.has("--title")) mark->title = arguments.text("--title");
+  if (arguments.has("--note")) mark->note = arguments.text("--note");
+  if (arguments.has("--view")) mark->screen.view = arguments.text("--view");
+  // The user has looked at the mark since the edit.
+  mark->changed.clear();
+  mark->lost.clear();
+  on.marks().put(*mark);
   return {};
 }
 
@@ -83,6 +119,20 @@ Result<void> rerun(Interpreter& on, const Arguments& /*none*/) {
   return {};
 }
 
+constexpr std::array kMarkFlags{
+    FlagRow{"title", '\0', "TEXT", "", "the title of its slide"},
+    FlagRow{"note", '\0', "TEXT", "", "the text beside its picture"},
+    FlagRow{"view", '\0', "NAME", "", "the view that shows it, such as revisions"},
+    FlagRow{"member", '\0', "MEMBER", "", "the member that the view shows"},
+    FlagRow{"back", '\0', "COUNT", "", "mark the moment this many steps ago"},
+    FlagRow{"since", '\0', "COUNT", "", "highlight what this many steps have changed"},
+    FlagRow{"show", '\0', "TEXT", "", "written by the debugger: the selection, filter and zoom"},
+    FlagRow{"headline", '\0', "TEXT", "", "written by the debugger: a headline of its own"},
+    FlagRow{"about", '\0', "TEXT", "", "written by the debugger: what the headline points at"},
+    FlagRow{"changed", '\0', "TEXT", "", "written by an edit: what it has changed"},
+    FlagRow{"lost", '\0', "TEXT", "", "written by an edit: the event that no longer happens"},
+};
+
 constexpr std::array kTimeCommands{
     CommandRow{.name = "back",
                .move = CursorMove::Step,
@@ -105,10 +155,18 @@ constexpr std::array kTimeCommands{
                .example = "jump 120",
                .act = jump},
     CommandRow{.name = "mark",
-               .usage = "NAME",
-               .help = "names the current step, so that `jump` can return to it",
+               .usage = "[TITLE...]",
+               .flags = kMarkFlags,
+               .help = "marks the current step, for `jump` and for a lecture. One word is its "
+                       "name, and several are its title",
                .example = "mark before-election",
                .act = mark},
+    CommandRow{.name = "marks",
+               .usage = "[(edit | delete) NAME]",
+               .flags = std::span(kMarkFlags).first(3),
+               .help = "lists the marks in time order, changes one, or deletes it",
+               .example = "marks edit m1 --title \"n2 wins the election\"",
+               .act = marks},
     CommandRow{.name = "branch",
                .usage = "[NAME]",
                .help = "starts a new branch of the timeline at the current step",

@@ -306,7 +306,7 @@ class SetupParser {
 RecordedSetup recorded_setup_of(const Interpreter& run, bool has_hits) {
   RecordedSetup out;
   for (const TimelineMark& one : run.marks().all()) {
-    out.marks.push_back({.name = one.name, .at = {.branch = one.branch, .step = one.position}});
+    out.marks.push_back(record_mark(one));
   }
   for (const Breakpoint& one : run.breakpoints())
     out.probes.push_back(probe_of(one, has_hits ? one.hits : 0));
@@ -333,6 +333,12 @@ RecordedSetup recorded_setup_of(const Interpreter& run, bool has_hits) {
 
 }  // namespace
 
+RecordedMark record_mark(const TimelineMark& mark) {
+  return {.name = mark.name,
+          .at = {.branch = mark.branch, .step = mark.position},
+          .flags = mark_flags(mark)};
+}
+
 RecordedSetup record_setup(const Interpreter& run) {
   return recorded_setup_of(run, true);
 }
@@ -349,7 +355,13 @@ Result<ParsedSetup> parse_setup(std::string_view file, const RecordedSetup& reco
   }
   ParsedSetup out = parser.take();
   for (const RecordedMark& one : recorded.marks) {
-    out.setup.marks.push_back({one.name, one.at.branch, static_cast<std::size_t>(one.at.step)});
+    const auto command =
+        parse_command_text(text("{}, mark {}", file, one.name), "mark" + one.flags);
+    if (!command) return fail(command.error());
+    TimelineMark mark = mark_of(get<PlainCommand>(command->body).arguments, one.at.branch,
+                                static_cast<std::size_t>(one.at.step));
+    mark.name = one.name;
+    out.setup.marks.push_back(std::move(mark));
   }
   return out;
 }

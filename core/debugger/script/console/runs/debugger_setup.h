@@ -13,6 +13,7 @@ namespace orrery::script {
 RecordedSetup record_setup(const Interpreter& run);
 // The same without the breakpoints' hit counts and the invariants' violations, which change as the run is stepped.
 RecordedSetup record_setup_without_hits(const Interpreter& run);
+RecordedMark record_mark(const TimelineMark& mark);
 
 struct ParsedSetup {
   DebuggerSetup setup;

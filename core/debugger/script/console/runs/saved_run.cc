@@ -36,7 +36,8 @@ std::string version_2_lines(const SavedRun& run) {
   }
   out += '\n';
   for (const RecordedMark& mark : run.setup.marks) {
-    out += text("mark {} {} {}\n", mark.name, mark.at.branch, mark.at.step);
+    check_line(mark.flags);
+    out += text("mark {} {} {}{}\n", mark.name, mark.at.branch, mark.at.step, mark.flags);
   }
   for (const RecordedProbe& probe : run.setup.probes) {
     check_line(probe.text);

@@ -95,6 +95,7 @@ struct RecordedPosition {
 struct RecordedMark {
   std::string name;
   RecordedPosition at;
+  std::string flags = {};  // of its `mark` command, each after a blank
 
   friend bool operator==(const RecordedMark&, const RecordedMark&) = default;
 };

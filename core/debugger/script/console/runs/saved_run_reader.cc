@@ -225,14 +225,18 @@ class RunReader {
   }
 
   Result<void> read_mark(const Tokens& tokens) {
-    if (tokens.size() != 4) return expected(R"("mark NAME BRANCH STEP")");
+    if (tokens.size() < 4 || (tokens.size() > 4 && !tokens[4].starts_with("--")))
+      return expected(R"("mark NAME BRANCH STEP")");
     if (!is_name(tokens[1]) ||
         std::ranges::count(run_.setup.marks, tokens[1], &RecordedMark::name) > 0) {
       return expected("a name that no other mark has", offset_of(tokens[1]));
     }
     const auto at = position_in(tokens[2], tokens[3]);
     if (!at) return fail(at.error());
-    run_.setup.marks.push_back({.name = std::string(tokens[1]), .at = *at});
+    run_.setup.marks.push_back(
+        {.name = std::string(tokens[1]),
+         .at = *at,
+         .flags = tokens.size() > 4 ? " " + std::string(here().substr(offset_of(tokens[4]))) : ""});
     return {};
   }
 

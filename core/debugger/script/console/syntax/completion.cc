@@ -81,7 +81,7 @@ Completions candidates_for(std::string_view placeholder, const CompletionNames& 
 // The candidates for the placeholder NAME, whose meaning depends on the command.
 Completions named(std::string_view command, const CompletionNames& names) {
   if (command == "switch") return names.branches;
-  if (command == "jump") return names.marks;
+  if (command == "jump" || command == "marks") return names.marks;
   if (command == "forget") return names.invariants;
   return {};
 }

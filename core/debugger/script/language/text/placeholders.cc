@@ -200,6 +200,7 @@ constexpr auto kPlaceholders = std::to_array<Placeholder>({
     {"TIME", "a duration (e.g. 1.5s, 5m), or a number for etcd's millisecond flags (e.g. 100)",
      is_flag_time},
     {"NAME", "a name", is_name},
+    {"TITLE", "a name, or a title in any words", is_anything, word_text},
     {"NAME:", "a name and a colon (e.g. safe:)", is_invariant_name},
     {"FILE", "a file name", is_anything, word_text},
     {"FILE:LINE", "a source line (e.g. replication.cc:237)", is_source_line},

@@ -34,6 +34,7 @@ add_library(orrery_gui STATIC
   qt/window/lab_follower.cc qt/window/open_runs.cc qt/window/opener.cc qt/window/page_links.cc qt/window/page_stack.cc
   qt/window/recent_work.cc qt/window/run_controls.cc qt/window/saved_settings.cc qt/window/session_notices.cc
   qt/window/window_view.cc qt/window/menus.cc qt/window/edit_menu.cc qt/window/file_menu.cc qt/window/help_menu.cc
+  qt/window/mark_controls.cc qt/window/mark_exports.cc qt/paint/slide_files.cc qt/shell/shell_slides.cc
   qt/window/run_menu.cc qt/window/view_menu.cc
   qt/command_line.cc qt/last_scenario.cc qt/window/main_window.cc qt/window/open_dialog.cc qt/render.cc qt/classroom_client.cc)
 file(READ ${PROJECT_SOURCE_DIR}/docs/figures/start.figure start_figure)

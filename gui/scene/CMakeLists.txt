@@ -48,7 +48,7 @@ orrery_library(scene SOURCES
   requests/request_facts.cc requests/request_rows.cc requests/request_trace_view.cc requests/transaction_view.cc
   diagram/band_places.cc
   source/last_student_call.cc
-  debugger/compaction_bar.cc debugger/compaction_progress.cc views/previews.cc
+  debugger/compaction_bar.cc debugger/compaction_progress.cc views/previews.cc views/slide_view.cc
   USES sim invariants narration explain console outcomes)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
 

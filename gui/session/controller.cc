@@ -12,6 +12,8 @@
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/last_change.h"
 #include "gui/session/explainer.h"
+#include "gui/session/marks/mark_keeper.h"
+#include "gui/session/marks/presenter.h"
 #include "gui/session/saved_view.h"
 #include "gui/session/scenario_panels.h"
 #include "script/console/shell/paste.h"
@@ -40,6 +42,8 @@ Controller::Controller(Policy policy)
       work_([this](std::uint64_t done, std::uint64_t all) { report_progress(done, all); }),
       explainer_(std::make_unique<Explainer>(*this)),
       scenario_panels_(std::make_unique<ScenarioPanels>(*this)),
+      marks_(std::make_unique<MarkKeeper>(*this)),
+      presenter_(std::make_unique<Presenter>(*this)),
       shell_(std::make_unique<script::Shell>()) {
   index_.follow();
 }
@@ -139,6 +143,7 @@ bool Controller::perform(const std::string& line) {
   const bool may_hold =
       expected_move == script::CursorMove::Step || expected_move == script::CursorMove::Continue;
   const HeldMembers shown = may_hold ? view_members_.shown() : std::nullopt;
+  const std::string unused_mark = interpreter().marks().unused_name();
   script::Outcome outcome = run(*command, line);
   const HeldMembers held =
       shown && keeps_members(outcome.move, *shown, before.world) ? shown : std::nullopt;
@@ -158,6 +163,7 @@ bool Controller::perform(const std::string& line) {
   }
   const bool is_refused = outcome.error && position() == before.position;
   follower_.moved(before, is_refused ? CursorRoute::Steps : follower_.route_of(outcome.move), held);
+  if (!outcome.error) follow_marks(*command, unused_mark);
   switcher_.announce_runs();
   follower_.note_branches(before, branches);
   // The user asked for the branch of `without`, as with "Switch to this run", and did not act in the past.
@@ -166,6 +172,19 @@ bool Controller::perform(const std::string& line) {
   if (has_just_branched() && !has_replayed) announce_branch();
   if (has_just_branched() && has_replayed) explainer_->follow_edit();
   return !outcome.error.has_value();
+}
+
+void Controller::follow_marks(const script::Command& command, const std::string& unused_name) {
+  if (const script::Arguments* jump = script::arguments_of(command.body, "jump")) {
+    const script::TimelineMark* mark = interpreter().marks().find(jump->text("NAME"));
+    if (mark != nullptr && mark->is_slide()) marks_->show(script::TimelineMark(*mark));
+    return;
+  }
+  const script::Arguments* mark = script::arguments_of(command.body, "mark");
+  if (mark == nullptr && script::arguments_of(command.body, "marks") == nullptr) return;
+  if (mark != nullptr) marks_->follow_mark(*mark, unused_name);
+  scenario_panels_->follow_run();
+  notify(Change::Explanation);
 }
 
 script::Outcome Controller::run(const script::Command& command, const std::string& line) {

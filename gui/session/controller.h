@@ -48,6 +48,8 @@ class Shell;
 namespace orrery::gui {
 
 class Explainer;
+class MarkKeeper;
+class Presenter;
 class ScenarioPanels;
 
 class Controller : public scene::RunFacts, public FrontEnd {
@@ -104,6 +106,9 @@ class Controller : public scene::RunFacts, public FrontEnd {
   Explainer& explainer() const { return *explainer_; }
   // Scenario and What could go wrong?
   ScenarioPanels& scenario_panels() const { return *scenario_panels_; }
+  MarkKeeper& marks() const { return *marks_; }
+  // Plays the marks in the Lecture layout.
+  Presenter& presenter() const { return *presenter_; }
   // The current run, for a part that changes it. That part must then call follower().moved().
   RunDocument& document() const { return runs_.current(); }
   course::FileSession& session() const { return document().session(); }
@@ -212,6 +217,7 @@ class Controller : public scene::RunFacts, public FrontEnd {
   void serve_demand(const script::Command& command, script::Outcome& outcome);
   void move_quietly(std::size_t position, CursorRoute route);
   void announce_branch();
+  void follow_marks(const script::Command& command, const std::string& unused_name);
 
   // -- controller_attempt.cc
   struct SavePoint;
@@ -232,6 +238,8 @@ class Controller : public scene::RunFacts, public FrontEnd {
   LabPlayer lab_player_{*this};
   std::unique_ptr<Explainer> explainer_;
   std::unique_ptr<ScenarioPanels> scenario_panels_;
+  std::unique_ptr<MarkKeeper> marks_;
+  std::unique_ptr<Presenter> presenter_;
   std::unique_ptr<script::Shell> shell_;  // has the variables that were set at the prompt
   bool is_attempting_ = false;            // the running command comes from a button or a form
 

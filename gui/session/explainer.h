@@ -14,6 +14,7 @@
 //   why remedy N     remedy N, side by side          why views          open or close the menu of views
 //   why outcome      turn to Find an outcome         why details        show or hide the details
 //   why story N      the story of another cause      why other N        row N in the other run, side by side
+//   why marks        keep the listed events as marks
 // The front end handles `why copy` itself, with report().
 //   also in: explainer_actions.cc, explainer_words.cc, saved_view.cc
 #pragma once
@@ -84,6 +85,8 @@ class Explainer {
   const explain::WhyLink* headline_link() const;
   // requires: it is headline_link(), or a link of the model's answer
   narration::Evidence evidence_of(const explain::WhyLink& link) const;
+  // The one view that best shows the link. requires: the same
+  std::string view_of(const explain::WhyLink& link) const;
   // Whether the user chose the headline's link after they last chose a member.
   bool overrides_selection() const { return is_link_newer_ && headline_link() != nullptr; }
   // Whether the open answer is about a violation, which makes the violation's banner redundant.

@@ -7,6 +7,7 @@
 #include "explain/program_failure.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "gui/session/marks/mark_keeper.h"
 #include "gui/session/play_pace.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
@@ -100,6 +101,8 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "remedy") return show_remedy(leading_number<std::size_t>(argument) - 1);
   choose_question_by(verb, trimmed(action.substr(action.find(verb) + verb.size())));
   choose_links(verb, argument);
+  if (verb == "marks") host_.marks().keep_answer();
+  model_.is_kept = verb == "marks" || (model_.is_kept && verb != "story" && verb != "details");
   if (job_) model_.tests = tests_after(verb, model_.tests);
   if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
   if (verb == "uncompare") featured_.clear();
@@ -166,6 +169,10 @@ void Explainer::follow_edit() {
   if (!explains_violation()) return;
   if (open_failure().empty() || !link_) return close();
   host_.scrub(model_.answer.links[*link_].step);
+}
+
+std::string Explainer::view_of(const explain::WhyLink& link) const {
+  return comparable_view(single_view_of(panel_of(link), evidence_of(link)));
 }
 
 std::string Explainer::show_link(std::size_t index) {

@@ -45,6 +45,15 @@ std::string wait_words(const scenario::UserLine& line) {
                   : count_text(line.end - line.begin, "step") + " of the cluster";
 }
 
+// Empty for a mark that has only a name.
+std::string mark_words(const scenario::UserLine& line) {
+  const auto command = command_of(line);
+  const script::TimelineMark mark =
+      script::mark_of(*script::arguments_of(command->body, "mark"), "", line.end);
+  if (!mark.is_slide()) return {};
+  return text("Mark{}: {}", mark.lost.empty() ? "" : ", no longer happens", mark.label());
+}
+
 }  // namespace
 
 std::string fired_fault_words(const scenario::UserLine& line, sim::Timeline timeline,
@@ -71,6 +80,8 @@ LineWording::Words LineWording::of(const scenario::UserLine& line,
     sentence = known->second;
   } else if (is_wait) {
     sentence = wait_words(line);
+  } else if (line.kind == scenario::UserLine::Kind::Mark) {
+    sentence = mark_words(line);
   }
   if (sentence.empty()) return {.text = script::with_dotted_passwords(line.text)};
   return {.text = sentence, .is_sentence = true};

@@ -11,6 +11,7 @@
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/main_event.h"
+#include "gui/session/marks/mark_screen.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/view_steps.h"
 #include "gui/session/waiting.h"
@@ -52,6 +53,7 @@ void Narrator::forget_move() {
   narrates_exact_step_ = false;
   skipped_from_.reset();
   stepped_events_.reset();
+  marked_.reset();
   cursor_narration_.reset();
 }
 
@@ -62,6 +64,12 @@ void Narrator::compare_with(sim::World before) {
 void Narrator::report_exact_step() {
   narrates_exact_step_ = true;
   cursor_narration_.reset();
+}
+
+void Narrator::show_mark(const script::MarkScreen& screen) {
+  forget_move();
+  marked_ = screen;
+  compare_with(base_of(screen, host_.timeline()));
 }
 
 void Narrator::report_step(std::size_t events) {
@@ -81,6 +89,9 @@ void Narrator::narrate_again() {
 
 const CursorNarration& Narrator::cursor_narration() const {
   if (cursor_narration_) return *cursor_narration_;
+  if (marked_ && host_.explainer().headline_link() == nullptr && !host_.lab_player().hides_commit())
+    return cursor_narration_.emplace(
+        headline_of(*marked_, host_.timeline(), host_.branch_summary()));
   CursorNarration& out = cursor_narration_.emplace(narrate_cursor());
   if (out.comparison && host_.lab_player().hides_commit()) out.telling.sentence.why.clear();
   if (stepped_events_ > 1U && host_.explainer().headline_link() == nullptr) {

@@ -13,6 +13,7 @@
 #include "gui/scene/base/step_granularity.h"
 #include "gui/session/status_text.h"
 #include "gui/session/step_plan.h"
+#include "script/console/debugger/marks.h"
 
 namespace orrery::scene {
 struct SourceLink;
@@ -62,6 +63,9 @@ class Narrator {
   // The headline is about the step at the cursor, even if that is a minor one.
   void report_exact_step();
   bool narrates_exact_step() const { return narrates_exact_step_; }
+  // The headline and the highlights are those that a mark at the cursor has kept.
+  void show_mark(const script::MarkScreen& screen);
+  bool shows_mark() const { return marked_.has_value(); }
   // Step has passed this many equal events, or found none.
   void report_step(std::size_t events);
   // Something else that the headline depends on has changed.
@@ -86,6 +90,7 @@ class Narrator {
   bool narrates_exact_step_ = false;
   std::optional<std::size_t> skipped_from_;
   std::optional<std::size_t> stepped_events_;
+  std::optional<script::MarkScreen> marked_;
   mutable std::optional<CursorNarration> cursor_narration_;
   // The last result of subject_before(), which many heartbeats in a row share: a step and its member.
   mutable std::pair<std::size_t, std::uint32_t> earlier_subject_;

@@ -177,6 +177,8 @@ std::string LargeView::follow(const Controller& controller) {
   const bool is_step = controller.is_stepping() && !controller.interpreter().break_met();
   const bool is_first = last.first.branch.empty();
   if (last == moment || (is_step && !is_first) || !chosen_.empty()) return {};
+  // A mark brings its own view.
+  if (controller.narrator().shows_mark()) return {};
   return view_to_enlarge(controller);
 }
 

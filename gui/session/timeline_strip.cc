@@ -2,25 +2,14 @@
 
 #include <algorithm>
 
+#include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/session/controller.h"
-#include "sim/branches.h"
 
 namespace orrery::gui {
-namespace {
-
-// A mark of another branch is on this one too, if it lies before their fork.
-bool is_on_current_branch(const sim::Timeline& timeline, const script::TimelineMark& mark) {
-  for (sim::BranchId id = 0; id < timeline.branches().size(); ++id) {
-    if (timeline.branches()[id].name != mark.branch) continue;
-    return mark.position <= sim::common_past(timeline, id, timeline.branch());
-  }
-  return false;
-}
-
-}  // namespace
 
 scene::Picture draw_timeline(const Controller& controller, const scene::Scene& scene) {
+  constexpr std::size_t kLettersOfAFlag = 28;
   std::vector<scene::TimelineFlag> flags;
   for (const scene::CheckStatus& check : controller.checks()) {
     if (check.since) flags.push_back({*check.since, check.name, true});
@@ -34,8 +23,9 @@ scene::Picture draw_timeline(const Controller& controller, const scene::Scene& s
       flags.push_back({static_cast<std::size_t>(*one.broken_at), "always " + one.name, true});
   }
   for (const script::TimelineMark& mark : controller.interpreter().marks().all()) {
-    if (is_on_current_branch(controller.timeline(), mark))
-      flags.push_back({mark.position, mark.name});
+    if (script::is_on_current_branch(controller.timeline(), mark))
+      flags.push_back({mark.position, scene::truncate_text(mark.label(), kLettersOfAFlag), false,
+                       "jump " + mark.name});
   }
   std::ranges::stable_sort(flags, {}, &scene::TimelineFlag::position);
   return scene::draw_landmarks(controller.timeline(), controller.branch_summary(),

@@ -1,6 +1,7 @@
 #include "gui/qt/controls/save_dialog.h"
 
 #include <QFileDialog>
+#include <QFileInfo>
 
 namespace orrery::gui {
 
@@ -10,7 +11,7 @@ void ask_where_to_save(QWidget* parent, const SaveRequest& request,
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setAcceptMode(QFileDialog::AcceptSave);
   dialog->setNameFilter(request.kind);
-  dialog->setDefaultSuffix(request.name.section(u'.', -1));
+  dialog->setDefaultSuffix(QFileInfo(request.name).suffix());
   dialog->selectFile(request.name);
   QObject::connect(dialog, &QFileDialog::fileSelected, parent, save, Qt::QueuedConnection);
   dialog->open();

@@ -27,6 +27,7 @@
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/session/explainer.h"
+#include "gui/session/marks/mark_keeper.h"
 #include "gui/session/panel_scene.h"
 #include "gui/session/scenario_panels.h"
 
@@ -129,6 +130,8 @@ bool PicturePanel::type_in_field(const QString& text) {
 void PicturePanel::change_view(std::string_view action) {
   if (action == scene::kFollowHeadline) return session_->follow_headline();
   const QString given = q(std::string(action));  // a redraw frees the text that `action` views
+  if (is_mark_action(action))
+    return void(session_->take({.label = {}, .look = given.toStdString()}));
   if (action.starts_with(scene::kCrashInBatch))
     return session_->scenario_panels().apply(given.toStdString());
   const bool has_changed = apply_view_action(view_, action);
@@ -511,6 +514,10 @@ void PicturePanel::add_item_actions(QMenu& menu, const Item& item) {
     if (!choice.look.empty() && !is_why_action(choice.look)) session_->select(ref);
     session_->take(choice);
   };
+  if (const auto of_mark = session_->marks().choices_of(item.command); !of_mark.empty()) {
+    return add_choices(menu, of_mark, *theme_,
+                       [this](const scene::Choice& choice) { session_->take(choice); });
+  }
   const Choices choices = session_->choices_for(item.ref);
   if (!choices.rows.empty()) menu.addSection(q(choices.title));
   add_choices(menu, session_->explainer().questions_for(item.ref), *theme_, take);

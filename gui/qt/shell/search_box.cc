@@ -97,6 +97,12 @@ void SearchBox::look() {
   bugs_ = find_bug_lines(query.toStdString());
   for (const BugMatch& bug : bugs_ | std::views::reverse)
     found_.insert(found_.begin(), {bug.label, {}});
+  for (const script::TimelineMark& mark : session_->interpreter().marks().all()) {
+    if (!query.isEmpty() && q(mark.label()).contains(query, Qt::CaseInsensitive)) {
+      found_.push_back({"go to the mark " + mark.label(),
+                        {.kind = Ref::Kind::Step, .number = mark.position, .text = mark.name}});
+    }
+  }
   offer_step(query);
   offer_history(query);
   show_results();
@@ -185,7 +191,7 @@ void SearchBox::take(int row) {
   } else if (ref.kind == Ref::Kind::Action) {
     session_->scenario_panels().apply(ref.text);
   } else if (ref.kind == Ref::Kind::Step) {
-    session_->jump(ref.number);
+    ref.text.empty() ? session_->jump(ref.number) : session_->execute(q("jump " + ref.text));
   } else {
     session_->select(ref);
   }

@@ -19,6 +19,7 @@
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/session/explainer.h"
+#include "gui/session/marks/presenter.h"
 #include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
@@ -29,12 +30,15 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
+      controls_(new QWidget(this)),
       headline_(new Headline(session, theme, this)),
       banner_(new ViolationBanner(session, theme, this)),
       dock_area_(new DockArea(theme, this)),
       timeline_(new TimelineBar(session, theme, this)),
       console_(new ConsolePanel(session, theme, this)) {
-  auto* column = new_column(this);
+  new_column(this)->addWidget(controls_);
+  make_slide_panels();
+  auto* column = new_column(controls_);
   add_all(column, {headline_, banner_});
   column->addWidget(dock_area_, 1);
   auto* bars = new_column(nullptr, 8, {8, 0, 8, 8});
@@ -130,7 +134,9 @@ void WindowShell::fit_bars() {
   // Below this height, the timeline would leave the picture less than two thirds of the window.
   constexpr double kTimelineFrom = 600;  // units: pixels at 100 %
   timeline_->setVisible(!is_presenting_ || height() >= whole(*theme_, kTimelineFrom));
-  console_->set_wanted(!is_presenting_ || console_->isAncestorOf(window()->focusWidget()));
+  // A presenter who tries something needs the prompt.
+  console_->set_wanted(!is_presenting_ || !mark_row_->isHidden() ||
+                       console_->isAncestorOf(window()->focusWidget()));
 }
 
 void WindowShell::toggle_why() {
@@ -166,6 +172,7 @@ void WindowShell::compare_with(const QString& branch) {
 }
 
 void WindowShell::set_motion(Motion motion) {
+  slide_->set_motion(motion);
   for (const auto& [name, face] : dock_area_->faces()) {
     if (auto* picture = qobject_cast<PicturePanel*>(face.widget)) picture->set_motion(motion);
   }
@@ -187,6 +194,7 @@ bool WindowShell::leave_overlay() {
 }
 
 std::vector<QWidget*> WindowShell::focus_ring() const {
+  if (!slide_->isHidden()) return {slide_, mark_row_};
   const Area shown = dock_area_->shown_root();
   std::vector<QWidget*> ring;
   for (const Area* stack : stacks_in(shown)) {
@@ -227,6 +235,7 @@ void WindowShell::frame_focus() {
 }
 
 void WindowShell::focus_console() {
+  if (!slide_->isHidden()) session_->presenter().apply("marks try");
   console_->set_wanted(true);
   window()->activateWindow();
   console_->line()->setFocus();

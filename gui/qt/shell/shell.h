@@ -1,7 +1,7 @@
 // The WindowShell shows a run: the headline, the panels, the timeline and the console. Only the panels change with the
 // layout (gui/session/layouts.h). Panels do not know each other; this class creates them and gives them the session.
 //   in: shell.cc (the fixed parts and the focus), shell_layouts.cc (arranging panels), shell_panels.cc (creating them),
-//       shell_previews.cc (the Debugger's one large view)
+//       shell_previews.cc (the Debugger's one large view), shell_slides.cc (the marks in a lecture)
 #pragma once
 
 #include <map>
@@ -48,6 +48,8 @@ class WindowShell : public QWidget {
   bool return_in_source();
   // For a lecture: hides the console until it is used, and the timeline if the picture needs its room.
   void set_presenting(bool is_presenting);
+  // Shows the slide or the usual controls, as the session's presenter says.
+  void follow_presenter();
   // The layouts that the user has rearranged, by name.
   QVariantMap saved_layouts() const;
   // Skips invalid entries.
@@ -88,6 +90,8 @@ class WindowShell : public QWidget {
   LabPanel* lab() { return lab_; }
   InspectorPanel* inspector() { return inspector_; }
   PicturePanel* why() { return why_; }
+  PicturePanel* slide() { return slide_; }
+  PicturePanel* mark_row() { return mark_row_; }
 
   // -- The keyboard
   // The widget that has the focus by default.
@@ -147,9 +151,12 @@ class WindowShell : public QWidget {
   void make_previews_panel();
   PicturePanel& previewed_panel(const QString& name);
   void enlarge_subject();
+  // -- shell_slides.cc
+  void make_slide_panels();
 
   Session* session_;
   const Theme* theme_;
+  QWidget* controls_;  // everything but the slide and the row of marks
   Headline* headline_;
   ViolationBanner* banner_;
   DockArea* dock_area_;
@@ -160,6 +167,8 @@ class WindowShell : public QWidget {
   LabPanel* lab_ = nullptr;
   InspectorPanel* inspector_ = nullptr;
   PicturePanel* why_ = nullptr;
+  PicturePanel* slide_ = nullptr;
+  PicturePanel* mark_row_ = nullptr;
   QPointer<QWidget> focus_before_why_;
   bool is_presenting_ = false;
   const LayoutSpec* layout_ = &layouts().front();

@@ -7,7 +7,9 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/panels/choice_menu.h"
 #include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/session/marks/mark_keeper.h"
 #include "gui/session/timeline_strip.h"
 
 namespace orrery::gui {
@@ -127,14 +129,10 @@ void TimelineBar::show_branches() {
   menu->addMenu(compare)->setEnabled(!compare->isEmpty());
   menu->addAction(phrase("New branch here"), this, [this] { session_->execute(u"branch"_s); });
   menu->addSeparator();
-  for (const auto& mark : session_->interpreter().marks().all()) {
-    const QString label = phrase("Mark %1: step %2").arg(q(mark.name), step_number(mark.position));
-    menu->addAction(without_mnemonics(label), this,
-                    [this, name = q(mark.name)] { session_->execute(u"jump "_s + name); });
-  }
-  menu->addAction(phrase("Mark this step\u2026"), this, [this] {
-    session_->take({.label = {}, .command = "mark here", .is_draft = true});
-  });
+  // All marks are in one list, however long it is.
+  for (const scene::Choice& row : session_->marks().choices())
+    add_choices(*menu, {row}, *theme_,
+                [this](const scene::Choice& choice) { session_->take(choice); });
   menu->popup(branches_->mapToGlobal(QPoint(0, -menu->sizeHint().height())));
 }
 

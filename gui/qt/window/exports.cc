@@ -17,6 +17,7 @@
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/panels/console_panel.h"
+#include "gui/session/marks/slides.h"
 #include "platform/files.h"
 #include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_file.h"
@@ -79,16 +80,20 @@ struct WebPage {
   bool has_pseudonyms = false;
 };
 
-// The page has the whole branch, and opens at the cursor.
-Result<WebPage> web_page_of(const Session& session, const std::string& web_app) {
-  sim::Timeline run = session.timeline();
-  if (const auto gone = run.jump(session.branch().length()); !gone) return fail(gone.error());
+// The page has one whole branch, and opens at the cursor or at the first mark.
+Result<WebPage> web_page_of(const Session& session, const std::string& web_app, bool is_of_marks) {
+  sim::Timeline run = is_of_marks ? on_marked_branch(session.session()).interpreter().timeline()
+                                  : session.timeline();
+  course::SharedMarks marks = course::marks_on_branch(run, session.interpreter().marks());
+  const std::size_t at = is_of_marks ? course::first_marked_step(marks) : session.position();
+  if (const auto gone = run.jump(branch_of(run).length()); !gone) return fail(gone.error());
   const auto shared = anonymize::shareable(run, anonymize::SharedData::Simulated);
   if (!shared) return fail(refusal_to_share(shared.error()));
   const std::string title = shared->title_from(session.switcher().current_run().name);
+  if (shared->pseudonyms) marks = course::without_words(marks);
   auto page = web_app.empty()
-                  ? course::shared_page(title, shared->timeline)
-                  : course::living_page(web_app, title, shared->timeline, session.position());
+                  ? course::shared_page(title, shared->timeline, {}, marks)
+                  : course::living_page(web_app, title, shared->timeline, at, {}, marks);
   if (!page) return fail(page.error());
   const auto clean = shared->check({.html = *page, .title = title, .web_app = web_app});
   if (!clean) return fail(refusal_to_share(clean.error()));
@@ -131,11 +136,11 @@ void Exports::save_picture() {
       window_, {phrase("Save picture"), u"orrery.png"_s, phrase("Pictures (*.png *.svg)")}, save);
 }
 
-void Exports::save_web_page() {
-  const auto save = [this](const QString& file) {
+void Exports::save_page(bool is_of_marks) {
+  const auto save = [this, is_of_marks](const QString& file) {
     if (session_->is_busy()) return;
     const std::string web_app = course::read_web_app();
-    const Result<WebPage> page = web_page_of(*session_, web_app);
+    const Result<WebPage> page = web_page_of(*session_, web_app, is_of_marks);
     if (!page) return notices_->complain(page.error());
     if (!write_out(file, page->html)) return;
     const QString kind =

@@ -1,4 +1,5 @@
 // Exports writes the run out in other forms than a saved run: a script, a picture, a web page or a checker's format.
+//   also in: mark_exports.cc
 #pragma once
 
 #include <functional>
@@ -15,12 +16,16 @@ class Exports : public WindowPart {
 
   void save_script();
   void save_picture();
-  void save_web_page();
+  void save_web_page() { save_page(false); }
+  // `form` is pdf, svg, png, page or report. Those with several files go into a new folder.
+  void save_marks(const QString& form);
+  void write_marks(const QString& form, const QString& path);
   void save_in(const exporter::Format& format);
   // Puts the run on the clipboard.
   void copy_run();
 
  private:
+  void save_page(bool is_of_marks);
   void export_to(const QString& file, const exporter::Format& format);
   bool do_elsewhere(const QString& description, const std::function<Result<void>()>& act);
   bool write_out(const QString& file, const std::string& bytes);

@@ -4,6 +4,7 @@
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/window/main_window.h"
 #include "gui/qt/window/window_commands.h"
+#include "gui/session/marks/mark_keeper.h"
 #include "platform/user_directories.h"
 
 namespace orrery::gui {
@@ -55,6 +56,12 @@ void add_file_commands(MainWindow& window, const MenuPart& file) {
   for (const exporter::Format& format : exporter::formats()) {
     exports.add(std::string(format.description).c_str(), {},
                 [&window, &format] { window.exports().save_in(format); });
+  }
+  const MenuPart marks = file.add_submenu("Export the marks");
+  for (const scene::Choice& form : MarkKeeper::export_choices()) {
+    marks.enable_while(
+        marks.add(form.label.c_str(), {}, [&window, form] { window.marks().apply(q(form.look)); }),
+        [&window] { return !window.session().interpreter().marks().empty(); });
   }
   file.add("Share as a web page\u2026", {}, [&window] { window.exports().save_web_page(); });
   file.add("Share: copy the run", {}, [&window] { window.exports().copy_run(); });

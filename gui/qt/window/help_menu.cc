@@ -32,7 +32,7 @@ constexpr std::array kBesideMenus{
     KeyDescription{"1 to 9", "select a next step, or a message in the cluster view"},
     KeyDescription{"Arrow keys", "select an item in a panel, or a choice of a lab's question"},
     KeyDescription{"Page Down, Page Up, period",
-                   "in the lecture layout: step forward, step back, blank the screen"},
+                   "in the lecture layout: next mark or step, previous one, blank the screen"},
     KeyDescription{"Ctrl+C", "copy the focused panel as text"},
     KeyDescription{"Escape", "stop a running command, leave the console, or close Why?"}};
 

@@ -12,6 +12,7 @@
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/start_page/book_page.h"
 #include "gui/qt/start_page/story_page.h"
+#include "gui/session/marks/presenter.h"
 
 namespace orrery::gui {
 
@@ -38,7 +39,7 @@ bool is_used_by_focus(int key) {
   const bool is_button = qobject_cast<QAbstractButton*>(focus) != nullptr;
   if (key == Qt::Key_Space) return is_button;
   if (key == Qt::Key_Left || key == Qt::Key_Right) {
-    if (panel != nullptr) return !panel->is_cluster();
+    if (panel != nullptr) return !panel->is_cluster() && panel->objectName() != u"slide-panel"_s;
     return qobject_cast<QAbstractItemView*>(focus) != nullptr;
   }
   const bool is_view_key = key == Qt::Key_Home || key == Qt::Key_End || key == Qt::Key_Slash;
@@ -124,7 +125,7 @@ bool KeyRouter::on_key(const QKeyEvent& key) {
     return false;
   if (tour_->isVisible()) return false;  // the tour handles its own keys
   if (blank_->isVisible()) return blank_->hide(), true;
-  if (start_command(key)) return true;
+  if (on_slide_key(key.key()) || start_command(key)) return true;
   // The search box handles Escape itself.
   if (is_typing()) {
     return key.key() == Qt::Key_Escape && !pages_->tools().search()->line()->hasFocus() &&
@@ -168,6 +169,8 @@ bool KeyRouter::on_escape() {
     if (line->hasFocus()) line->clear();
     pages_->main_part()->setFocus();
   } else if (!pages_->shell().leave_overlay()) {
+    if (session_->presenter().is_presenting() && !session_->presenter().shows_slide())
+      return on_slide_key(Qt::Key_PageUp);
     pages_->view() == WindowView::Lecture ? pages_->go_back() : session_->select({});
   }
   return true;
@@ -206,6 +209,14 @@ bool KeyRouter::on_digit(int number) {
     return true;
   }
   return false;
+}
+
+// These work at the prompt too, so that one key returns from whatever the presenter has tried.
+bool KeyRouter::on_slide_key(int key) {
+  if (!session_->presenter().is_presenting() || (key != Qt::Key_PageDown && key != Qt::Key_PageUp))
+    return false;
+  return session_->take(
+      {.label = {}, .look = key == Qt::Key_PageDown ? "marks next" : "marks previous"});
 }
 
 // Presentation clickers send Page Up and Page Down, and a period to blank the screen.

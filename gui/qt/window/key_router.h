@@ -33,6 +33,7 @@ class KeyRouter : public WindowPart {
   bool on_escape();
   bool on_enter();
   bool on_digit(int number);
+  bool on_slide_key(int key);
   bool on_lecture_key(int key);
 
   void hold_key(const QWidget* receiver, QKeyEvent& key);

@@ -11,6 +11,7 @@
 #include "gui/qt/window/exports.h"
 #include "gui/qt/window/key_router.h"
 #include "gui/qt/window/lab_follower.h"
+#include "gui/qt/window/mark_controls.h"
 #include "gui/qt/window/menus.h"
 #include "gui/qt/window/open_runs.h"
 #include "gui/qt/window/opener.h"
@@ -38,6 +39,7 @@ class MainWindow : public QMainWindow {
   Opener& opener() { return opener_; }
   OpenRuns& runs() { return runs_; }
   Exports& exports() { return exports_; }
+  MarkControls& marks() { return marks_; }
   RunControls& controls() { return controls_; }
   Menus& menus() { return menus_; }
   UiTour& tour() { return *tour_; }
@@ -79,6 +81,7 @@ class MainWindow : public QMainWindow {
   Opener opener_{context_, &recent_};
   OpenRuns runs_{context_};
   Exports exports_{context_};
+  MarkControls marks_{context_, &exports_};
   PageLinks links_{context_, &opener_};
   LabFollower lab_follower_{context_};
   KeyRouter keys_{context_, &menus_, &controls_, tour_};

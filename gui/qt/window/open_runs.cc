@@ -13,6 +13,8 @@
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/start_page/story_page.h"
+#include "gui/scene/views/slide_view.h"
+#include "gui/session/marks/presenter.h"
 
 namespace orrery::gui {
 
@@ -96,7 +98,10 @@ void OpenRuns::place_in_menu_bar() {
   QMenuBar* bar = window_->menuBar();
   if (pages_->view() == WindowView::Lecture) {
     const int high = notices_->minimumSizeHint().height();
-    return notices_->stand_in(window_, QRect(0, window_->height() - high, window_->width(), high));
+    const int marks =
+        session_->presenter().is_presenting() ? whole(appearance_->theme(), kMarkRowHeight) : 0;
+    return notices_->stand_in(window_,
+                              QRect(0, window_->height() - high - marks, window_->width(), high));
   }
   const QList<QAction*> menus = bar->actions();
   const int left = menus.isEmpty() ? 0 : bar->actionGeometry(menus.back()).right() + 16;

@@ -14,6 +14,7 @@
 #include "gui/scene/source/code_view.h"
 #include "gui/session/explainer.h"
 #include "gui/session/figure/story.h"
+#include "gui/session/marks/mark_keeper.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {
@@ -98,6 +99,7 @@ void PageLinks::link_book() {
 }
 
 void PageLinks::look_at(const QString& panel) {
+  if (is_mark_action(panel.toStdString())) return;
   if (panel == u"origin"_s) {
     session_->go_to_origin();
     return;

@@ -69,6 +69,7 @@ void add_past_commands(MainWindow& window, const MenuPart& past) {
   past.add("Go to the first step", {u"Home"_s}, [&window] { window.session().jump(0); });
   past.add("Go to the last step", {u"End"_s},
            [&window] { window.session().jump(window.session().steps().marks().size()); });
+  past.add("Mark this step", {u"Ctrl+M"_s}, [&window] { window.marks().apply(u"marks add"_s); });
   past.add("Branch here", {}, [&window] { window.session().execute(u"branch"_s); });
   past.add("Crash just before the selected step", {},
            [&window] { window.controls().crash_before_selected(); });

@@ -7,6 +7,7 @@
 #include "gui/qt/pages/program_prompt.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/session/marks/presenter.h"
 
 namespace orrery::gui {
 
@@ -51,7 +52,8 @@ void SessionNotices::follow_console() {
   if (!session_->error_message().isEmpty() &&
       (is_long || !pages_->shows_shell() || !pages_->shell().console()->shows_errors())) {
     notices_->show_notice({.topic = Notice::Topic::Error, .message = session_->error_message()});
-  } else if (session_->has_just_branched()) {
+  } else if (session_->has_just_branched() && !session_->presenter().is_presenting()) {
+    // A lecture has its own way back, and there a notice would cover the prompt.
     notices_->show_notice({.topic = Notice::Topic::Hint,
                            .message = session_->console().back().text,
                            .act = phrase("Undo"),

@@ -31,6 +31,9 @@ constexpr AdvanceTable kBoldAdvances{
     26, 90, 61, 61, 62, 62, 40, 55, 38, 61, 58, 84, 56, 58,  56, 39, 36, 39,  67};
 constexpr int kMonoAdvance = 60;
 constexpr int kOtherAdvance = 80;
+// From U+3000 on come the square letters of Chinese, Japanese and Korean, and emoji.
+constexpr unsigned kFirstWideLead = 0xe3;
+constexpr int kWideAdvance = 100;
 
 class TableMeasurer : public TextMeasurer {
  public:
@@ -43,7 +46,8 @@ class TableMeasurer : public TextMeasurer {
       if ((byte & 0xc0U) == 0x80U) continue;  // continues a UTF-8 character
       const bool is_listed = byte >= ' ' && byte <= '~';
       const int proportional = is_listed ? advances[byte - 32U] : kOtherAdvance;
-      hundredths += font.mono ? kMonoAdvance : proportional;
+      const int narrow = font.mono ? kMonoAdvance : proportional;
+      hundredths += byte >= kFirstWideLead ? kWideAdvance : narrow;
     }
     return static_cast<double>(hundredths * font.pixels) / 100;
   }

@@ -355,6 +355,7 @@ class LandmarkPainter {
            text("{} at step {}: {}", flag.is_violation ? "Invariant violated" : "Mark",
                 flag.position, flag.name),
            flag.position);
+      if (!flag.command.empty()) picture_.items.back().command = flag.command;
     }
     for (std::size_t i = 0; has_labels_ && i < flags.size(); ++i)
       label_flag(flags[i], picture_.items[first_item + i].area);

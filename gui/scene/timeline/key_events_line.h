@@ -38,6 +38,7 @@ struct TimelineFlag {
   std::size_t position = 0;
   std::string name;
   bool is_violation = false;
+  std::string command = {};  // of a click; empty = go to the step
 };
 
 // The center is the cursor, unless one is given.

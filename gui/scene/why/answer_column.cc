@@ -66,6 +66,11 @@ AnswerColumn::AnswerColumn(const WhyModel& model, const Scene& scene, const Canv
     add_button({model_.shows_details ? "Hide the details" : "Show the details", "why details"},
                Icon::Question, px(kWhyMargin));
   }
+  if (!answer_.links.empty() && model_.tests != WhyModel::Tests::Running) {
+    add_button(model_.is_kept ? WhyButton{"Export the marks as a report", "marks export report"}
+                              : WhyButton{"Keep as marks", "why marks"},
+               Icon::Flag, px(kWhyMargin));
+  }
   for (const WhyButton& one : model_.other_questions)
     add_button(one, Icon::Question, px(kWhyMargin));
 }

@@ -47,6 +47,7 @@ struct WhyModel {
   std::string shown_remedy = {};  // the command of the one that side by side shows
   bool is_playing = false;
   bool is_copied = false;
+  bool is_kept = false;  // as marks
 
   // Null if the answer has none, or if its details are shown instead.
   const explain::Story* shown_story() const {

@@ -5,6 +5,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/invariant_status.h"
+#include "gui/session/marks/mark_screen.h"
 #include "script/console/lab_questions.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
@@ -13,6 +14,15 @@ namespace orrery::gui {
 
 FigureRun::FigureRun() : base_(session_.interpreter().world()), before_command_(base_) {
   session_.grant({.reads_files = true});
+  follow_timeline();
+}
+
+FigureRun::FigureRun(course::FileSession run)
+    : session_(std::move(run)), base_(session_.interpreter().world()), before_command_(base_) {}
+
+void FigureRun::go_to(const script::TimelineMark& mark) {
+  (void)session_.interpreter().go_to(mark.branch, mark.position);
+  base_ = base_of(mark.screen, timeline());
   follow_timeline();
 }
 

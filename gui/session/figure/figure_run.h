@@ -21,6 +21,8 @@ namespace orrery::gui {
 class FigureRun : public scene::RunFacts {
  public:
   FigureRun();
+  // Takes a copy of the user's run.
+  explicit FigureRun(course::FileSession run);
 
   // Views highlight what changes from here on, and printed() starts again.
   void begin_block();
@@ -30,6 +32,8 @@ class FigureRun : public scene::RunFacts {
   Result<void> execute(const script::SourceLine& line);
   // requires: position <= the branch's length
   void seek(std::size_t position);
+  // Goes to a mark of the run, on any branch, and highlights what it kept.
+  void go_to(const script::TimelineMark& mark);
   void select(const scene::Ref& ref) { selected_ = ref; }
 
   // False if the condition cannot be evaluated now, such as `leader.rev > 1` without a leader. Errors: Syntax.

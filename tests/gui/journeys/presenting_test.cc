@@ -1,0 +1,194 @@
+// Stages a lesson with the mouse and the prompt, presents it, and exports it. ORRERY_SLIDES names a folder that
+// keeps the screens and the exports.
+#include <QDir>
+#include <QFileDialog>
+#include <QPlainTextEdit>
+#include <QTemporaryDir>
+#include <QXmlStreamReader>
+
+#include "gui/session/marks/presenter.h"
+#include "platform/files.h"
+#include "tests/gui/journeys/journey.h"
+
+namespace orrery::gui {
+namespace {
+
+using ::testing::HasSubstr;
+
+constexpr const char* kOddTitle = "<b>Two</b> \"holders\" & 'x': \u9501\u7684\u79df\u7ea6";
+constexpr const char* kOddNote =
+    "*Not* [a link](x) </text> `code`\n\u79df\u7ea6\u8fc7\u671f\u540e\uff0c\u952e\u4f1a\u88ab"
+    "\u5220\u9664\u3002\u65b0\u7684\u9886\u5bfc\u8005\u4f1a\u91cd\u65b0\u8ba1\u65f6\u3002";
+
+class PresentingJourney : public Journey {
+ protected:
+  void SetUp() override {
+    Journey::SetUp();
+    user_.press(Qt::Key_N, Qt::ControlModifier);
+    window().show_view(WindowView::Debugger);
+    wait();
+  }
+
+  QString file(const QString& name) const {
+    const QString kept = qEnvironmentVariable("ORRERY_SLIDES");
+    return QDir(kept.isEmpty() ? scratch_.path() : kept).filePath(name);
+  }
+  void keep_screen(const QString& name) { window().grab().save(file(name + u".png"_s)); }
+  std::string slide() { return shell().slide()->picture().text_twin(); }
+
+  void mark(const char* panel, const char* title, const char* note) {
+    shell().raise_panel(q(panel));
+    wait();
+    user_.click_at(view(q(panel)).viewport()->mapTo(&window(), QPoint(3, 3)));
+    user_.press(Qt::Key_M, Qt::ControlModifier);
+    click(window().notices().act_button());
+    auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
+    ASSERT_NE(dialog, nullptr);
+    dialog->findChild<QLineEdit*>()->setText(q(title));
+    dialog->findChild<QPlainTextEdit*>()->setPlainText(q(note));
+    dialog->accept();
+    window().activateWindow();
+    wait();
+  }
+
+  void step_until(const char* words) {
+    for (int i = 0; i < 300 && !user_.sentence().contains(q(words)); ++i)
+      click(window().tools().step());
+    ASSERT_TRUE(user_.sentence().contains(q(words))) << words;
+  }
+
+  void stage_lesson() {
+    for (const char* line : {"settle", "lease grant 5", "put /services/api/1 up --lease=L1"})
+      type(line);
+    mark("leases", "A service registers with a lease", "The key lives as long as the lease.");
+    type("watch /services/ --prefix --endpoints=n2");
+    mark("interval-tree", "A load balancer watches the services", "");
+    type("run 3s");
+    type("crash leader");
+    mark("cluster", "The leader crashes",
+         "Two seconds of the lease are left. Who counts them now?");
+    type("until leader != none");
+    type("settle");
+    mark("leases", kOddTitle, kOddNote);
+    type("run 5s");
+    step_until("confirmed on 2 of 3");
+    mark("raft-logs", "The revocation is an entry like any other", "A majority must have it.");
+    type("settle");
+    mark("revisions", "The key is deleted", "Its tombstone is what the watcher receives.");
+  }
+
+  void press_page(Qt::Key key) {
+    user_.press(key);
+    while (session().presenter().is_playing()) QTest::qWait(20);
+    wait();
+  }
+
+  void press_in_row(std::string_view name) {
+    PicturePanel& row = *shell().mark_row();
+    const auto item = std::ranges::find(row.picture().items, name, &Item::name);
+    ASSERT_NE(item, row.picture().items.end());
+    user_.click_at(row.viewport()->mapTo(&window(), q(item->area.centre()).toPoint()));
+    wait();
+  }
+
+  void export_as(const char* form, const QString& name) {
+    press_in_row("Export");
+    user_.choose(q(form));
+    auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+    ASSERT_NE(dialog, nullptr);
+    dialog->selectFile(file(name));
+    dialog->findChild<QLineEdit*>()->setText(file(name));
+    static_cast<QDialog*>(dialog)->accept();
+    window().activateWindow();
+    wait();
+  }
+
+  std::string contents(const QString& name) const {
+    return platform::read_file(file(name).toStdString()).value_or("");
+  }
+
+  QTemporaryDir scratch_;
+};
+
+TEST_F(PresentingJourney, ALessonOfSixMarksIsPresentedLeftAndResumed) {
+  ASSERT_NO_FATAL_FAILURE(stage_lesson());
+  keep_screen(u"staged"_s);
+  session().execute(u"jump m2"_s);
+  wait();
+  EXPECT_TRUE(view(u"interval-tree"_s).isVisible());
+  session().execute(u"jump m1"_s);
+  user_.press(Qt::Key_6, Qt::ControlModifier);
+  wait();
+  EXPECT_FALSE(window().tools().isVisible());
+  for (int no = 1; no <= 6; ++no) {
+    const auto* one = session().interpreter().marks().find("m" + std::to_string(no));
+    EXPECT_EQ(session().position(), one->position);
+    EXPECT_THAT(slide(), HasSubstr(one->title));
+    keep_screen(u"slide-"_s + q(no));
+    if (no == 3) {
+      const std::string before = slide();
+      press_in_row("Try something");
+      EXPECT_TRUE(window().tools().isVisible());
+      type("lease keep-alive L1 --once");
+      EXPECT_NE(session().branch().name, "main");
+      keep_screen(u"trying"_s);
+      press_page(Qt::Key_PageUp);
+      EXPECT_EQ(slide(), before);
+    }
+    press_page(Qt::Key_PageDown);
+  }
+  window().resize(1024, 768);
+  press_page(Qt::Key_PageUp);
+  keep_screen(u"projector"_s);
+  EXPECT_EQ(window().size(), QSize(1024, 768));
+  EXPECT_TRUE(testing::is_in_sight(*shell().mark_row()->viewport()));
+  press_in_row("Try something");
+  EXPECT_EQ(window().size(), QSize(1024, 768));
+  keep_screen(u"projector-trying"_s);
+  window().resize(kLaptop);
+  wait();
+}
+
+TEST_F(PresentingJourney, EachExportKeepsTitlesAndNotesAsText) {
+  ASSERT_NO_FATAL_FAILURE(stage_lesson());
+  user_.press(Qt::Key_6, Qt::ControlModifier);
+  wait();
+  export_as("PDF", u"slides.pdf"_s);
+  EXPECT_EQ(q(contents(u"slides.pdf"_s)).count(u"/Type /Page\n"_s), 6);
+  export_as("PNG", u"png"_s);
+  EXPECT_EQ(QImage(file(u"png/mark-06.png"_s)).size(), QSize(2048, 1152));
+  export_as("SVG", u"svg"_s);
+  QXmlStreamReader svg(q(contents(u"svg/mark-04.svg"_s)));
+  QString words;
+  while (!svg.atEnd())
+    words += svg.readNext() == QXmlStreamReader::Characters ? svg.text().toString() : QString();
+  EXPECT_FALSE(svg.hasError());
+  EXPECT_THAT(words.toStdString(), HasSubstr(kOddTitle));
+  export_as("Markdown", u"report"_s);
+  EXPECT_THAT(contents(u"report/report.md"_s), HasSubstr(R"(## 4. \<b\>Two\</b\>)"));
+  export_as("web page", u"lesson.html"_s);
+  const auto marks = session().interpreter().marks().all();
+  ASSERT_TRUE(window().open(file(u"lesson.html"_s)));
+  EXPECT_EQ(session().interpreter().marks().all(), marks);
+  window().exports().write_marks(u"png"_s, file(u"svg"_s));
+  EXPECT_THAT(window().notices().text().toStdString(), HasSubstr("exists already"));
+}
+
+TEST_F(PresentingJourney, TheMuseumsTwoBestKnownBugsArePresentedAsTheyAre) {
+  for (const char* name : {"A1-lost-delete", "A2-three-years"}) {
+    ASSERT_TRUE(window().open(u"" ORRERY_SOURCE_DIR "/labs/museum/%1.crank"_s.arg(q(name))));
+    window().show_view(WindowView::Lecture);
+    wait();
+    const auto marks = session().interpreter().marks().all();
+    ASSERT_GE(marks.size(), 5U);
+    for (const script::TimelineMark& one : marks) {
+      EXPECT_THAT(slide(), HasSubstr(one.title));
+      keep_screen(u"%1-%2"_s.arg(q(name), q(one.name)));
+      press_page(Qt::Key_PageDown);
+    }
+    user_.press(Qt::Key_Escape);
+  }
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -7,7 +7,7 @@ file(GLOB catalog CONFIGURE_DEPENDS ${lab}/bug_catalog/*.cc)
 orrery_library(page_lab SOURCES
   ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/script_output_format.cc ${session}/script_player.cc
   ${lab}/lab_record.cc ${lab}/lab_record_format.cc ${lab}/record_combining.cc ${session}/file_session.cc ${session}/program_gate.cc ${session}/script_files.cc
-  ${session}/file_replacement.cc
+  ${session}/file_replacement.cc ${session}/shared_marks.cc
   ${lab}/faulty_line.cc ${lab}/lab_completion.cc ${lab}/task_starts.cc ${lab}/lab_editions.cc ${lab}/lab_parts.cc ${lab}/scoring/answer_form.cc
   ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${session}/student_variant.cc ${lab}/tracks.cc ${lab}/open_goal.cc
   ${lab}/faq.cc ${catalog}
@@ -44,7 +44,7 @@ target_include_directories(orrery_exceptions PRIVATE ${abi}/include ${ORRERY_LLV
 add_executable(orrery-page core/browser_text_measurer.cc core/bugs_json.cc core/exports.cc core/queries.cc core/debugger_json.cc
   core/document_json.cc core/layout_json.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
   core/page_session.cc core/platform_stubs.cc core/program_json.cc core/figure_json.cc core/source_json.cc
-  core/scenario_json.cc
+  core/scenario_json.cc core/marks_json.cc
   core/why_json.cc ${add_ons})
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)
 orrery_unity(orrery-page)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/json.h"
+#include "gui/browser/core/marks_json.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/actions/forms.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -70,6 +71,7 @@ Json members_shown_json(const PageSession& session, const Json& question) {
 }
 
 Json panels(PageSession& session, const Json& question) {
+  if (question.contains("front")) note_screen(session, question);
   return {{"breakpoints", breakpoints_json(session.interpreter())},
           {"pins", pins_json(session)},
           {"has_program", !session.world().config().program.empty()},

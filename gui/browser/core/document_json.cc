@@ -83,11 +83,7 @@ Json branch_list(PageSession& session, const Json& /*question*/) {
                         {"first", one.first_command},
                         {"current", one.is_current}});
   }
-  Json marks = Json::array();
-  for (const auto& one : session.interpreter().marks().all()) {
-    marks.push_back({{"name", one.name}, {"branch", one.branch}, {"step", one.position}});
-  }
-  return {{"branches", std::move(branches)}, {"marks", std::move(marks)}};
+  return {{"branches", std::move(branches)}};
 }
 
 // Inside a lab, `load` would replace the lab's own world.

@@ -34,19 +34,6 @@ Json smaller(PageSession& session, const Json&) {
   return {{"smaller", std::move(out)}};
 }
 
-Json choice_json(const scene::Choice& one) {
-  Json more = Json::array();
-  for (const scene::Choice& inner : one.more) more.push_back(choice_json(inner));
-  return {{"icon", static_cast<int>(one.icon)},
-          {"words", one.label},
-          {"then", one.then},
-          {"key", one.key},
-          {"command", one.command},
-          {"draft", one.is_draft},
-          {"look", one.look},
-          {"more", std::move(more)}};
-}
-
 // With "values", the debugger's actions on the item's value follow its own. With "questions", those precede them.
 Json choices(PageSession& session, const Json& question) {
   const scene::Ref ref = ref_of(question.at("ref"));
@@ -204,6 +191,19 @@ constexpr std::array kFacts{
 };
 
 }  // namespace
+
+Json choice_json(const scene::Choice& one) {
+  Json more = Json::array();
+  for (const scene::Choice& inner : one.more) more.push_back(choice_json(inner));
+  return {{"icon", static_cast<int>(one.icon)},
+          {"words", one.label},
+          {"then", one.then},
+          {"key", one.key},
+          {"command", one.command},
+          {"draft", one.is_draft},
+          {"look", one.look},
+          {"more", std::move(more)}};
+}
 
 std::span<const FactRow> facts() {
   return kFacts;

@@ -17,6 +17,7 @@ struct FactRow {
 
 std::span<const FactRow> facts();
 
+nlohmann::json choice_json(const scene::Choice& one);
 nlohmann::json sentence_json(const narration::Sentence& sentence);
 
 }  // namespace orrery::browser

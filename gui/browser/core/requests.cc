@@ -12,6 +12,7 @@
 #include "gui/browser/core/figure_json.h"
 #include "gui/browser/core/layout_json.h"
 #include "gui/browser/core/lesson_json.h"
+#include "gui/browser/core/marks_json.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/page_session.h"
 #include "gui/browser/core/picture_json.h"
@@ -110,6 +111,7 @@ Json stand_json(PageSession& session) {
           {"told", narration_json(session)},
           {"why", explainer_json(session)},
           {"scenario", scenario_json(session)},
+          {"marks", marks_json(session)},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(session.detail()))},
           {"members", roles_json(timeline.world())},
           {"armed", armed_json(session)},
@@ -330,7 +332,7 @@ std::string answer(const Json& question) {
   if (name == "moment") return moment_answer(question);
   for (const std::span<const FactRow> some :
        {std::span<const FactRow>(kActs), facts(), debugger_facts(), document_facts(), why_facts(),
-        scenario_facts()}) {
+        scenario_facts(), mark_facts()}) {
     const auto found = std::ranges::find(some, name, &FactRow::name);
     if (found != some.end()) return json_text(found->answer(session(), question));
   }

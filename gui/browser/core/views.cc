@@ -18,6 +18,7 @@
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/explainer.h"
+#include "gui/session/marks/presenter.h"
 #include "gui/session/panel_scene.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/timeline_strip.h"
@@ -34,6 +35,8 @@ std::optional<Picture> draw_view(PageSession& session, std::string_view name, co
     return draw_scenario(session.scenario_panels().lines_model(), scene);
   if (name == gui::kOutcomesPanel)
     return draw_outcomes(session.scenario_panels().map_model(), scene);
+  if (name == gui::kSlidePanel) return session.presenter().draw_slide(scene);
+  if (name == gui::kMarkRowPanel) return session.presenter().draw_row(scene);
   if (name == "timeline") return gui::draw_timeline(session, scene);
   if (std::ranges::count(scene::kSourcePanels, name, &scene::SourcePanelRow::name) > 0) {
     return session.source().draw(name, session.interpreter(), session.runs(), scene);

@@ -30,12 +30,16 @@ const Files = {
 
   // For a slide: sharp on a large screen, and on the page's own ground.
   async savePicture(name, painter, picture) {
+    Files.save(name, await Files.png(painter, picture, 3, getComputedStyle(document.documentElement).getPropertyValue('--card')));
+  },
+
+  png(painter, picture, scale, ground) {
     const canvas = make('canvas');
-    painter.show(canvas, picture, 3);
+    painter.show(canvas, picture, scale);
     const context = canvas.getContext('2d');
     context.globalCompositeOperation = 'destination-over';
-    context.fillStyle = getComputedStyle(document.documentElement).getPropertyValue('--card');
+    context.fillStyle = ground;
     context.fillRect(0, 0, ...picture.size);
-    Files.save(name, await new Promise((done) => { canvas.toBlob(done); }));
+    return new Promise((done) => { canvas.toBlob(done); });
   },
 };

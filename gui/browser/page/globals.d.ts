@@ -16,6 +16,8 @@
 /// <reference path="./figure.js" />
 /// <reference path="./figure_parts.js" />
 /// <reference path="./forms.js" />
+/// <reference path="./mark_exports.js" />
+/// <reference path="./marks.js" />
 /// <reference path="./missing_font.js" />
 /// <reference path="./panel_host.js" />
 /// <reference path="./picture_panel.js" />
@@ -65,6 +67,7 @@ interface OpenRun { id: number; name: string; edited: boolean; current: boolean;
 interface Sentence { text: string; why: string; tone: number }
 interface WhyState { open: boolean; working: boolean; hint: string; featured: string[]; of_violation: boolean; tick_after: number }
 interface ScenarioState { offered: boolean; open: boolean; working: boolean; hint: string; featured: string[] }
+interface MarksState { presenting: boolean; slide: boolean; tick: number; showings: number; view: string; chosen: Ref; actions: string[] }
 interface ArmedCrash { words: string; tooltip: string; run_to_crash: string; send_put: string[]; cancel: string }
 interface Field { name: string; value: string; inside: Field[] }
 interface Choice { words: string; command: string; draft: boolean; look: string; more: Choice[] }
@@ -110,7 +113,7 @@ interface CoreApi {
 interface RunApi extends EventTarget {
   core: CoreApi;
   stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; step: number; moment: string; offers: { words: string; command: string }[] };
-    generation: number; branch: string; checking: boolean; why: WhyState; scenario: ScenarioState; armed: ArmedCrash[]; runs: OpenRun[]; saved?: string[]; source_action?: string };
+    generation: number; branch: string; checking: boolean; why: WhyState; marks: MarksState; scenario: ScenarioState; armed: ArmedCrash[]; runs: OpenRun[]; saved?: string[]; source_action?: string };
   chosen: Ref | null;
   member: number;
   pinned: number;
@@ -160,6 +163,7 @@ interface PageApi {
   toolbar: Toolbar;
   itemMenu: ItemMenu;
   why: Why;
+  marks: Marks;
   scenario: Scenario;
   timeline: { draw(): Promise<void> };
   isOpening?: boolean;
@@ -190,6 +194,7 @@ declare function arrangeChildren(parent: HTMLElement, children: HTMLElement[]): 
 declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown, smallest?: number) => BoardApi;
 declare const Painter: new (look: object, mode: string, percent: number) => PainterApi;
 declare const Files: { save(name: string, text: BlobPart): void; read(file: File): Promise<string>;
+  png(painter: PainterApi, picture: Picture, scale: number, ground: string): Promise<Blob>;
   savePicture(name: string, painter: PainterApi, picture: Picture | null): void };
 declare const fflate: { zipSync(files: Record<string, Uint8Array>, options: { mtime: Date }): Uint8Array<ArrayBuffer>;
   unzipSync(zip: Uint8Array, options: { filter(file: { name: string, size: number, originalSize: number }): boolean }): Record<string, Uint8Array<ArrayBuffer>> };

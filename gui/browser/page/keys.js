@@ -8,6 +8,7 @@ const kKeys = [['F10, Right', 'step'], ['Shift+F10, Left', 'back'], ['F11', 'one
   ['F5, Shift+F5', 'continue or reverse continue to a breakpoint (also F8)'], ['Space', 'play, pause'], ['Home, End', 'go to the first or last step'],
   ['Tab, Up, Down', 'move between panels and their items'], ['Enter', 'select an item or open its menu'],
   ['/, +, -, 0', 'filter or zoom the panel that has the focus'], ['F4, Shift+F4', 'Why?, What could go wrong?'], ['Ctrl+Enter', 'continue the lab'], ['Ctrl+F', 'search'],
+  ['Ctrl+M', 'mark this step'], ['Page Down, Page Up', 'in the Lecture layout: the next mark, or the previous one'],
   ['Ctrl+O, Ctrl+S', 'open, save'], ['Ctrl+Z, Ctrl+Shift+Z', 'undo, redo; the Edit menu has the keys for Scenario\'s lines'],
   ['Escape', 'stop a command, close Why?'], ['F1', 'help'], ['any text', 'goes to the console']];
 
@@ -24,8 +25,10 @@ function listenToKeys(deeds) {
     const isTyping = target.matches('input, textarea');
     // An empty console has no text to undo, so there Ctrl+Z undoes the last action.
     const isForControl = (isTyping && !(name === 'Ctrl+z' && target === at('line') && !target.value)) || target.matches('select') || (key === ' ' && target.closest('button, a, summary'));
+    // A slide has no console, so a letter brings it back first.
+    if (/^\p{L}$/u.test(key) && !isControl && document.body.classList.contains('on-slide')) deeds.typing();
     if (key.length === 1 && key !== ' ' && !isControl && !isTyping) (target.closest('#panel-why')?.querySelector('input:not([hidden])') ?? at('line')).focus();
-    else if (isForControl && !/F\d|^Ctrl\+[^z]|Escape/.test(name)) return;
+    else if (isForControl && !/F\d|^Ctrl\+[^z]|Escape|^Page/.test(name)) return;
     else if (deeds[name] && deeds[name]() !== false) event.preventDefault();
   });
 }

@@ -25,6 +25,7 @@ class Page {
     this.guide = new Guide(run, draft, this.host, look.help.lab, this);
     this.why = new Why(this, look.help.why);
     this.scenario = new Scenario(this, look.help);
+    this.marks = new Marks(this);
     this.promptPlace = new PromptPlace(run, this.host.panels.get('scenario').body);
     this.editMenu = new EditMenu(this);
     this.headline = new Headline(this);
@@ -47,7 +48,7 @@ class Page {
     at('run').style.setProperty('--layout-text', percent / 100);
     this.usualPainter = this.look.painter(look);
     this.painter = this.look.painter(look, percent);
-    return Promise.all([this.host.refresh(), this.timeline.draw()]);
+    return Promise.all([this.host.refresh(), this.timeline.draw(), this.marks.draw()]);
   }
 
   listen() {
@@ -68,12 +69,14 @@ class Page {
     };
     const lineOr = (how, elsewhere) => () => (this.host.layout?.name === 'source' && !this.host.layout.has_program ? stepLine(how)() : elsewhere());
     const inLecture = (deed) => () => this.host.layout?.name === 'lecture' && deed();
+    const markOr = (way, elsewhere) => inLecture(() => (this.marks.isPresenting ? this.marks.apply(`marks ${way}`) : elsewhere()));
     const deeds = { 'Alt+ArrowDown': stepLine('over'), 'Alt+ArrowUp': stepLine('back'), 'Alt+Shift+ArrowDown': stepLine('into'), 'Alt+Shift+ArrowUp': stepLine('out'),
       F10: lineOr('over', press('step')), 'Ctrl+F10': lineOr('back', press('back')), 'Shift+F11': lineOr('out', () => false),
       ArrowRight: press('step'), 'Shift+F10': lineOr('back', press('back')), ArrowLeft: press('back'), ' ': press('play'),
       F11: lineOr('into', () => crank.turn('execute', { line: 'step' })), F5: press('resume'), F8: press('resume'), 'Shift+F5': press('reverse'), 'Shift+F8': press('reverse'),
       Home: () => run.execute('jump 0'), End: () => run.execute(`jump ${run.stand.steps}`), 'Ctrl+Enter': () => this.guide.isOpen && this.guide.goOn(),
-      PageDown: inLecture(() => (this.guide.isOpen && !this.guide.hasGoal ? this.guide.present() : at('step').click())), PageUp: inLecture(press('back')),
+      PageDown: markOr('next', () => (this.guide.isOpen && !this.guide.hasGoal ? this.guide.present() : at('step').click())), PageUp: markOr('previous', press('back')),
+      typing: () => this.marks.beginTyping(), 'Ctrl+m': () => this.marks.apply('marks add'),
       F4: () => this.why.toggle(), 'Shift+F4': () => this.scenario.toggleMap(), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
       Escape: () => this.escape() };
     const inRun = Object.entries(deeds).map(([name, deed]) => [name, () => !at('run').hidden && deed()]);
@@ -82,6 +85,7 @@ class Page {
 
   escape() {
     if (!at('busy').hidden) return at('stop').click();
+    if (this.marks.isPresenting && !this.scenario.showsMap && !this.run.stand.why.open) return this.marks.apply(this.marks.isTrying ? 'marks previous' : 'marks leave');
     return this.scenario.showsMap && !this.run.stand.why.open ? this.scenario.apply('escape') : this.why.close();
   }
 
@@ -213,7 +217,7 @@ class Page {
     // A class's server compiles and grades programs itself.
     if (!inClass) page.program = new ProgramSheet(page);
     if (inClass) await Class.begin(page, inClass); // class.js, which a class's server adds
-    else if (shared) await page.enter(async () => await shared.open() && page.documents.rename(shared.title), 'overview');
+    else if (shared) await page.enter(async () => await shared.open() && page.documents.rename(shared.title), 'overview').then(() => shared.isLecture && page.toolbar.switchTo('lecture'));
     else if (Beside.isThere()) new Beside(page).begin();
     else await (page.router = new Router(page)).restore();
     document.body.dataset.ready = 'yes';

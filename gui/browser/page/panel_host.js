@@ -120,6 +120,8 @@ class PanelHost {
     this.offer = make('button', { type: 'button', id: 'evidence', className: 'link', hidden: true });
     this.offer.onclick = () => (this.placement.offered_panel ? this.reveal(this.placement.offered_panel) : this.followHeadline());
     at('moment').before(this.offer);
+    /** The panel that the user has last pointed at, which a new mark keeps. */
+    this.touched = '';
     this.isMaximized = false;
     /** Whether the run shows its scenario. */
     this.hasScenario = false;
@@ -149,6 +151,11 @@ class PanelHost {
     this.panels.set(panel.name, panel);
     at('unplaced').append(panel.body);
     this.resized.observe(panel.body);
+    panel.body.addEventListener('pointerup', () => {
+      const isNew = this.touched !== panel.name;
+      this.touched = panel.name;
+      if (isNew) setTimeout(() => this.refresh());
+    });
     return panel;
   }
 
@@ -420,8 +427,10 @@ class PanelHost {
     const request = ++this.requests;
     // Only its picture tells when an absent panel has something to show.
     const panels = [...this.panels.values()].filter((panel) => panel.isVisible || this.placement.folded.includes(panel.name));
+    const front = panels.filter(({ isVisible }) => isVisible).map(({ name }) => name);
     /** @type {[PanelsAnswer | null, ...unknown[]]} */
-    const [answer] = await Promise.all([run.wait(run.core.ask('panels', { chosen: run.chosen, pinned: run.pinned })), ...panels.map((panel) => panel.draw())]);
+    const [answer] = await Promise.all([run.wait(run.core.ask('panels', { chosen: run.chosen, pinned: run.pinned, front, touched: this.touched })),
+      ...panels.map((panel) => panel.draw())]);
     if (request !== this.requests || !answer?.breakpoints) return;
     // An external program has other panels than etcd.
     if (this.layout && this.layout.has_program !== answer.has_program) await this.showLayout(this.layout.name);

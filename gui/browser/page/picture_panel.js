@@ -50,6 +50,7 @@ class PicturePanel extends Panel {
   take(action) {
     if (action === 'follow-headline') return this.page.host.followHeadline();
     if (action.startsWith('why ')) return this.page.why.apply(action);
+    if (action.startsWith('marks ')) return this.page.marks.apply(action);
     return /^(scenario|outcomes) /.test(action) ? this.page.scenario.apply(action) : this.draw(action);
   }
 

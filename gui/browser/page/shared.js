@@ -13,6 +13,10 @@ class Shared {
     return Boolean(at('shared') && at('orrery-run'));
   }
 
+  get isLecture() {
+    return 'mark' in this.told.dataset;
+  }
+
   get title() {
     return this.told.querySelector('h1')?.textContent ?? document.title;
   }
@@ -21,8 +25,10 @@ class Shared {
     const held = at('orrery-run');
     await this.run.core.ask('keep', { files: { 'shared.html': `<!doctype html>${held.outerHTML}` } });
     if (!await this.run.execute('load shared.html')) return false;
-    await this.run.execute(`jump ${this.told.dataset.at}`);
-    this.show();
+    await this.run.execute(`jump ${this.told.dataset.mark ?? this.told.dataset.at}`);
+    // A page that the web app has exported has no text of its own.
+    if (this.told.querySelector('li')) this.show();
+    this.told.hidden = true;
     return true;
   }
 

@@ -15,6 +15,11 @@ class Timeline {
     run.addEventListener('stand', () => this.draw());
     at('branches').onclick = () => this.showBranches();
     new ResizeObserver(() => this.draw()).observe(this.place);
+    this.place.addEventListener('contextmenu', (event) => {
+      if (!event.target.item?.command) return;
+      event.preventDefault();
+      page.marks.showMenu('Mark', { command: event.target.item.command }, event.target);
+    });
     this.place.tabIndex = 0;
     // The core must hold the scale before a click that follows at once.
     this.place.addEventListener('pointerenter', () => Object.assign(this, { isHeld: true }).draw());
@@ -48,12 +53,12 @@ class Timeline {
     if (!answer?.branches) return;
     const compare = (name) => this.page.why.apply(`why compare ${name}`);
     const others = answer.branches.filter(({ current }) => !current);
-    menu.open('Branches', [
+    menu.open('Branches and marks', [
       ...answer.branches.map(({ name, parent, fork, length, first, current }) => ({ words: name, icon: current ? 'check' : 'branch',
         then: `${length} steps${parent ? `; leaves ${parent} at step ${fork}${first ? ` with ${first}` : ''}` : ''}`, act: () => run.execute(`switch ${name}`) })),
       ...others.length ? [{ words: 'Compare with', icon: 'panels', more: others.map(({ name }) => ({ words: name, act: () => compare(name) })) }] : [],
       { words: 'New branch at this step', icon: 'plus', act: () => run.execute('branch') },
-      ...answer.marks.map(({ name, branch, step }) => ({ words: name, icon: 'flag', then: `mark at step ${step} of ${branch}`, act: () => run.execute(`jump ${name}`) })),
+      ...await this.page.marks.rows({}),
     ], at('branches'));
   }
 

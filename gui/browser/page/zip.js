@@ -4,9 +4,9 @@
 /* exported zipOf, unzipped */
 'use strict';
 
-/** @param {Record<string, string>} files */
+/** @param {Record<string, string | Uint8Array>} files */
 function zipOf(files) {
-  const entries = Object.entries(files).map(([name, text]) => [name, new TextEncoder().encode(text)]);
+  const entries = Object.entries(files).map(([name, data]) => [name, typeof data === 'string' ? new TextEncoder().encode(data) : data]);
   // With a fixed date, the same files give the same bytes.
   return new Blob([fflate.zipSync(Object.fromEntries(entries), { mtime: new Date(1980, 0, 1) })]);
 }

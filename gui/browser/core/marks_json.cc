@@ -1,0 +1,134 @@
+#include "gui/browser/core/marks_json.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/json.h"
+#include "base/strings/markup.h"
+#include "base/text.h"
+#include "gui/browser/core/browser_text_measurer.h"
+#include "gui/browser/core/picture_json.h"
+#include "gui/session/marks/mark_keeper.h"
+#include "gui/session/marks/presenter.h"
+#include "gui/session/marks/slides.h"
+#include "script/console/runs/hidden_passwords.h"
+#include "script/console/runs/run_file.h"
+
+namespace orrery::browser {
+namespace {
+
+// An action may move the cursor, so the page asks for the run's state afterwards.
+Json mark_action(PageSession& session, const Json& question) {
+  const auto action = question.at("action").get<std::string>();
+  if (action == "marks add") return {{"name", session.marks().mark_here()}};
+  if (action == "marks rewrite") {
+    session.marks().rewrite(question.value("name", ""), question.value("title", ""),
+                            question.value("note", ""));
+  }
+  session.presenter().apply(action);
+  return Json::object();
+}
+
+Json mark_texts(PageSession& session, const Json& question) {
+  const auto mark = script::find_mark(session.interpreter(), question.value("name", ""));
+  if (!mark) return {{"error", mark.error().detail}};
+  return {{"title", mark->label()}, {"note", mark->note}, {"warning", mark->warning()}};
+}
+
+Json mark_menu(PageSession& session, const Json& question) {
+  std::vector<scene::Choice> choices = session.marks().choices();
+  if (question.value("exports", false)) choices = gui::MarkKeeper::export_choices();
+  if (question.contains("command"))
+    choices = session.marks().choices_of(question.value("command", ""));
+  Json rows = Json::array();
+  for (const scene::Choice& one : choices) rows.push_back(choice_json(one));
+  return {{"rows", std::move(rows)}};
+}
+
+// The part that turns the web app's single file into a shared page.
+Result<Json> marked_page_section(const PageSession& session, const std::string& title) {
+  const course::FileSession run = gui::on_marked_branch(session.session());
+  const script::Interpreter& marked = run.interpreter();
+  if (course::has_outside_data(marked.timeline())) {
+    return fail(Errc::Unsupported,
+                "This run has a real cluster's data. Save it, and use `orrery share`, which "
+                "replaces that data with pseudonyms.");
+  }
+  const auto hidden = script::with_hidden_passwords(marked.timeline());
+  if (!hidden) return fail(hidden.error());
+  const course::SharedMarks marks = course::marks_on_branch(marked.timeline(), marked.marks());
+  return Json{{"section",
+               text("<section id=\"shared\"{}>\n<h1>{}</h1></section>\n{}",
+                    course::opening_attributes(course::first_marked_step(marks), marks),
+                    html_text(title), course::embed_marked_run(script::record(*hidden), marks))}};
+}
+
+Json exported_files_json(const std::vector<gui::ExportedFile>& files) {
+  Json out = Json::object();
+  for (const gui::ExportedFile& one : files) out[one.name] = one.text;
+  return {{"files", std::move(out)}};
+}
+
+Json exported_pictures_json(const std::vector<gui::ExportedSlide>& slides) {
+  Json out = Json::object();
+  for (const gui::ExportedSlide& one : slides)
+    out[one.file_stem] = parse_json(json_of(one.picture));
+  return {{"pictures", std::move(out)}};
+}
+
+Json export_marks(PageSession& session, const Json& question) {
+  const auto form = question.at("form").get<std::string>();
+  const auto title = question.value("title", std::string());
+  Result<Json> out;
+  session.work("Drawing the marks.", [&](const ProgressCallback& progress) {
+    const BrowserTextMeasurer measurer(100);
+    if (form == "page") {
+      out = marked_page_section(session, title);
+    } else if (form == "png") {
+      out = gui::export_slides(session.session(), measurer.metrics(), progress)
+                .transform(exported_pictures_json);
+    } else if (form == "report") {
+      out = gui::export_report(session.session(), title, progress).transform(exported_files_json);
+    } else {
+      out = gui::export_svg(session.session(), progress).transform(exported_files_json);
+    }
+  });
+  return out ? *out : Json{{"error", out.error().detail}};
+}
+
+constexpr std::array kMarkFacts{FactRow{"mark_action", mark_action}, FactRow{"mark", mark_texts},
+                                FactRow{"mark_menu", mark_menu},
+                                FactRow{"export_marks", export_marks}};
+
+}  // namespace
+
+std::span<const FactRow> mark_facts() {
+  return kMarkFacts;
+}
+
+Json marks_json(const PageSession& session) {
+  const gui::Presenter& presenter = session.presenter();
+  const gui::ShownView view =
+      presenter.is_presenting() ? presenter.slide_view() : session.marks().shown_view();
+  return {{"presenting", presenter.is_presenting()},
+          {"slide", presenter.shows_slide()},
+          {"tick", presenter.is_playing() ? gui::kMarkTickMillis : 0},
+          {"showings", session.marks().showings()},
+          {"view", view.name},
+          {"chosen", json_of(view.selected)},
+          {"actions", gui::actions_leading_to(view.state)}};
+}
+
+void note_screen(PageSession& session, const Json& question) {
+  session.marks().set_view_source([&session, question] {
+    const std::string name = session.marks().view_to_mark(
+        question.value("front", std::vector<std::string>()), question.value("touched", ""));
+    const scene::Ref chosen = ref_of(question.value("chosen", Json()));
+    return gui::ShownView{name,
+                          session.view_members().member_for(scene::picture_row(name).topic, chosen,
+                                                            question.value("pinned", 0U)),
+                          chosen, session.view_state(name)};
+  });
+}
+
+}  // namespace orrery::browser

@@ -1,0 +1,108 @@
+#!/usr/bin/env node
+// Marks a run in Chromium, presents it, exports it in each form, and opens the exported page and that of `orrery share`.
+//   use: use_marks.mjs CHROMIUM SITE ORRERY [FOLDER]      FOLDER receives screenshots and the exports
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Browser } from './browser.mjs';
+import { serve } from './server.mjs';
+
+const [program, site, orrery, kept] = process.argv.slice(2);
+const folder = kept ?? mkdtempSync(join(tmpdir(), 'orrery-marks-'));
+const { address, close } = await serve(site);
+const page = await Browser.open(program, `${address}index.html`);
+const kTitle = '<b>"租约"</b> & more';
+
+const slide = () => page.ask('[...document.querySelectorAll("#panel-slide .things button")].map((one) => one.title).join("\\n")');
+/** @type {(words: string) => Promise<void>} */
+const untilSlide = (words) => page.until(async () => (await slide()).includes(words));
+/** @type {(name: string) => Promise<void>} */
+const screenshot = async (name) => writeFileSync(join(folder, `web-${name}.png`), await page.driver.shot());
+
+async function stage() {
+  await page.explore();
+  await page.type('put /registry/pods/default/web-3 Pending');
+  await page.click('#panel-previews .things button', 'Watcher groups');
+  const headline = await page.text('#told');
+  await page.press('Ctrl+m');
+  await page.type('crash n2');
+  await page.type('mark A follower crashes --note "The others go on."');
+  await page.type('put a 1');
+  await page.type('mark A put without it');
+  await page.click('#panel-previews .things button', 'Revisions');
+  await page.type('jump m1');
+  assert.equal(await page.text('#told'), headline);
+  await page.until('at("panel-watchers").clientWidth > 0');
+  for (const words of ['1. ', 'Change its title']) {
+    if (words === '1. ') await page.click('#branches');
+    await page.click('#menu button', words);
+  }
+  await page.driver.insert(kTitle);
+  await page.press('Enter');
+}
+
+async function present() {
+  await page.click('#branches');
+  await page.click('#menu button', 'Present the marks');
+  await untilSlide(kTitle);
+  await screenshot('slide-1');
+  await page.press('PageDown');
+  await untilSlide('The others go on.');
+  const before = await slide();
+  await page.click('#panel-mark-row .things button', 'Try something');
+  await page.type('crash n3');
+  await screenshot('trying');
+  await page.press('PageUp');
+  await page.until(async () => await slide() === before);
+  await screenshot('slide-2');
+}
+
+/** @param {string} form */
+async function exported(form) {
+  await page.ask('window.saved = null; Files.save = (name, data) => { window.saved = new File([data], name); }; 0');
+  await page.click('#panel-mark-row .things button', 'Export');
+  await page.click('#menu button', form);
+  await page.until('window.saved !== null');
+  const [name, data] = await page.ask('saved.bytes().then((bytes) => [saved.name, bytes.toBase64()])');
+  writeFileSync(join(folder, name), Buffer.from(data, 'base64'));
+  return join(folder, name);
+}
+
+async function exportAll() {
+  /** @type {(kind: string) => Promise<string[]>} */
+  const namesInArchive = async (kind) => {
+    await exported(kind);
+    return page.ask('saved.bytes().then((bytes) => Object.keys(fflate.unzipSync(bytes)).sort())');
+  };
+  assert.deepEqual(await namesInArchive('PNG'), ['mark-01.png', 'mark-02.png', 'mark-03.png']);
+  assert.deepEqual(await namesInArchive('SVG'), ['mark-01.svg', 'mark-02.svg', 'mark-03.svg']);
+  assert.equal((await namesInArchive('Markdown')).at(-1), 'report.md');
+  await page.click('#panel-mark-row .things button', 'Export');
+  await page.click('#menu button', 'PDF');
+  await page.until('at("printed-slides")?.contentDocument.images.length === 3');
+  return exported('web page');
+}
+
+try {
+  await page.driver.resize(1366, 768);
+  await stage();
+  await present();
+  await page.go(pathToFileURL(await exportAll()).href);
+  await untilSlide(kTitle);
+  const shared = join(folder, 'shared.html');
+  execFileSync(resolve(orrery), ['share', 'labs/museum/A1-lost-delete.crank', '--page', shared], { stdio: 'pipe' });
+  await page.go(pathToFileURL(shared).href);
+  await untilSlide('k1 is deleted at revision 7');
+  await page.press('PageDown');
+  await untilSlide('It is now the only record of its key.');
+  await screenshot('shared');
+  assert.deepEqual(page.faults, []);
+} finally {
+  await page.close();
+  close();
+  if (!kept) rmSync(folder, { recursive: true });
+}
+console.log('Marks keep their view, a lecture plays them, and each export has them all.');

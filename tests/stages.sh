@@ -25,6 +25,8 @@ test_one_meaning() { ORRERY_SCENARIOS=300 test_release -R '^OneMeaning\.'; }
 
 test_comparisons() { ORRERY_SCENARIOS=500 test_release -R '^Comparisons\.'; }
 
+test_marked_sessions() { ORRERY_SCENARIOS=300 test_release -R '^MarkedSessions\.'; }
+
 orrery=$root/build/bin/orrery stock=$root/tests/stock
 row sweeps ci - "the other cases of the wide sweeps (tests/sweeps/sweeps.cmake), and a short comparison with Debian's etcd" \
   test_release -L '^sweep$'
@@ -48,6 +50,8 @@ row meaning nightly - "300 generated scenarios give the same results in a script
   test_one_meaning
 row compared nightly - "in 500 generated runs, each comparison that a headline states agrees with the run, and its view draws it" \
   test_comparisons
+row marked nightly - "in 300 generated sessions with edits and branches, each mark keeps its picture or says what has changed" \
+  test_marked_sessions
 row hidden full - "the search shows the mechanism of a hidden fault in 80 of 100 scenarios" \
   "$root/tests/tools/search/outcomes/search_check.py" "$orrery" hidden
 row lines full - "the calls, lines and values that the debugger records are those that gcov and gdb find without probes" test_lines

@@ -57,7 +57,7 @@ class MarkExports {
     const frame = make('iframe', { id: 'printed-slides', title: 'Slides', tabIndex: -1 });
     await new Promise((resolve) => {
       frame.onload = resolve;
-      frame.srcdoc = '<!doctype html><style>@page { size: 1024px 576px; margin: 0 } body { margin: 0 } img { display: block; width: 1024px; height: 576px; object-fit: contain }</style>';
+      frame.srcdoc = '<!doctype html><style>@page { size: 896px 504px; margin: 0 } body { margin: 0 } img { display: block; width: 896px; height: 504px; object-fit: contain }</style>';
       document.body.append(frame);
     });
     const images = pictures.map((svg) => make('img', { alt: '', src: `data:image/svg+xml,${encodeURIComponent(svg)}` }));

@@ -53,6 +53,18 @@ std::string report_section(const ExportedSlide& slide, std::size_t number) {
   return out;
 }
 
+// A link such as "Restart" does nothing in a file.
+scene::Picture without_links(scene::Picture picture) {
+  std::erase_if(picture.shapes, [&](const scene::Shape& shape) {
+    if (shape.kind != scene::Shape::Kind::Text || shape.pen != scene::Color::Accent) return false;
+    return std::ranges::any_of(picture.items, [&](const scene::Item& item) {
+      const bool is_link = item.is_button || !item.view_action.empty();
+      return is_link && item.ref == scene::Ref() && item.area.contains(shape.at.centre());
+    });
+  });
+  return picture;
+}
+
 std::vector<ExportedFile> images_of(const std::vector<ExportedSlide>& slides) {
   std::vector<ExportedFile> out;
   out.reserve(slides.size());
@@ -117,7 +129,8 @@ Result<std::vector<ExportedSlide>> export_slides(const course::FileSession& run,
     scene.metrics = metrics;
     scene.viewport_size = kSlideSize;
     const scene::Slide texts = slide_of(marks, out.size(), headline, view);
-    out.push_back({texts, draw_slide(texts, player, view, scene, scene::SlideHeight::Grows),
+    out.push_back({texts,
+                   without_links(draw_slide(texts, player, view, scene, scene::SlideHeight::Grows)),
                    text("mark-{:02}", out.size() + 1)});
   }
   return out;

@@ -22,7 +22,7 @@ scene::Picture draw_slide(const scene::Slide& slide, const scene::RunFacts& run,
                           scene::SlideHeight height = scene::SlideHeight::Fixed);
 
 // The size of an exported slide, at a text size of 100 %.
-inline constexpr scene::Size kSlideSize{1024, 576};
+inline constexpr scene::Size kSlideSize{896, 504};
 
 struct ExportedSlide {
   scene::Slide texts;

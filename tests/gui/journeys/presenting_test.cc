@@ -156,7 +156,7 @@ TEST_F(PresentingJourney, EachExportKeepsTitlesAndNotesAsText) {
   export_as("PDF", u"slides.pdf"_s);
   EXPECT_EQ(q(contents(u"slides.pdf"_s)).count(u"/Type /Page\n"_s), 6);
   export_as("PNG", u"png"_s);
-  EXPECT_EQ(QImage(file(u"png/mark-06.png"_s)).size(), QSize(2048, 1152));
+  EXPECT_EQ(QImage(file(u"png/mark-06.png"_s)).size(), QSize(1792, 1008));
   export_as("SVG", u"svg"_s);
   QXmlStreamReader svg(q(contents(u"svg/mark-04.svg"_s)));
   QString words;

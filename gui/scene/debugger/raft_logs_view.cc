@@ -539,6 +539,9 @@ class LogPainter {
   void draw_far_behind(const LogRow& row, const Rect& at) {
     const std::string label =
         row.log.last() == 0 ? "no entries" : text("\u2190 ends at {}", row.log.last());
+    // The dashed line of a fold passes behind the words.
+    const double wide = std::min(at.width(), canvas_.text_width(label, Face::Dense) + px(2));
+    canvas_.picture().box(Rect(at.left(), at.top(), wide, at.height()), Color::Card);
     const double end = canvas_.write(at, label, row.log.last() == 0 ? Color::Muted : Color::Accent);
     canvas_.picture().item({.area = Rect(at.top_left(), Point(end, at.bottom())),
                             .name = text("n{}: the log ends at {}", row.no, row.log.last()),

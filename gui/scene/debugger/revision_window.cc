@@ -209,12 +209,16 @@ std::uint64_t RevisionWindow::pending_count() const {
 }
 
 const narration::CompareFailed* RevisionWindow::compare() const {
-  return passed_ != nullptr || change_ == nullptr ? passed_
-                                                  : change_->as<narration::CompareFailed>();
+  if (const auto* txn = compared<TxnCompare>(scene_); txn != nullptr && filter_.empty())
+    return &txn->finding;
+  return change_ == nullptr ? nullptr : change_->as<narration::CompareFailed>();
 }
 
-// The revision at which the read or the compare is drawn; 0 if there is none.
+// The revision of the read or the compare; 0 if there is none. The comparison is asked first, because the headline
+// states it even while the run's changes are not known, as after a long command.
 std::int64_t RevisionWindow::marked_revision() const {
+  if (const auto* choice = compared<RecordChoice>(scene_)) return choice->revision;
+  if (const auto* bound = compared<ReadBound>(scene_)) return bound->revision;
   if (compare() != nullptr) return compare()->record ? compare()->record->mod_revision : 0;
   const auto* read = change_ == nullptr ? nullptr : change_->as<narration::RevisionRead>();
   return read == nullptr ? 0 : read->revision;
@@ -278,7 +282,7 @@ void RevisionWindow::offer_touched_keys(std::size_t max_rows) {
 }
 
 void RevisionWindow::offer_keys_of_change(std::size_t max_rows) {
-  if (!has_mark() || memory_ == nullptr) return;
+  if (memory_ == nullptr) return;
   const mvcc::TreeIndex::Map& keys = memory_->store.index().keys();
   if (compare() != nullptr) {
     if (keys.contains(mvcc::KeyQuery(compare()->key))) offer(compare()->key);
@@ -286,7 +290,7 @@ void RevisionWindow::offer_keys_of_change(std::size_t max_rows) {
   }
   const auto* choice = compared<RecordChoice>(scene_);
   if (choice != nullptr && keys.contains(mvcc::KeyQuery(choice->key))) offer(choice->key);
-  const auto* read = change_->as<narration::RevisionRead>();
+  const auto* read = change_ == nullptr ? nullptr : change_->as<narration::RevisionRead>();
   if (read == nullptr) return;
   const Interval range = interval_of(read->key, read->range_end);
   auto at = keys.lower_bound(mvcc::KeyQuery(range.begin));

@@ -8,6 +8,7 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/changes/change_marks.h"
+#include "gui/scene/comparisons/comparison_text.h"
 #include "gui/scene/debugger/compaction_bar.h"
 #include "gui/scene/debugger/compared_revisions_view.h"
 #include "gui/scene/debugger/debugger_views.h"
@@ -141,6 +142,9 @@ class RevisionPainter {
     return window_.compaction() && !window_.compaction()->batches.empty() &&
            canvas_.height() >= px(kHeightForBar);
   }
+  bool shows_compaction_notes() const {
+    return window_.compaction() && !window_.has_mark() && !window_.is_filtered();
+  }
   double bar_height() const { return has_bar() ? px(kCompactionBarLine) : 0; }
 
   void record_framing() {
@@ -246,6 +250,8 @@ class RevisionPainter {
     const Rect area(0, top_, canvas_.width(), bottom_ - top_);
     if (!scene_.view.filter.empty()) {
       canvas_.empty_state(area, "No key matches the filter.", "Clear the filter to see all keys.");
+    } else if (scene_.comparison != nullptr) {
+      canvas_.empty_state(area, "No keys.", describe_comparison(*scene_.comparison));
     } else if (window_.running() == nullptr) {
       canvas_.empty_state(area, text("n{} is down.", scene_.member),
                           "Its database file holds no records here.");
@@ -283,11 +289,8 @@ class RevisionPainter {
     draw_header();
     for (std::size_t i = 0; i < labels.size(); ++i) draw_row(window_.rows()[i], labels[i], y_of(i));
     const RevisionGrid grid{left_, x_of(window_.first()), step_, top_, pitch_, rows_bottom()};
-    if (window_.has_mark()) {
-      draw_revision_change(canvas_, window_, grid);
-    } else if (window_.compaction()) {
-      draw_compaction_notes(canvas_, window_, grid);
-    }
+    if (window_.has_mark()) draw_revision_change(canvas_, window_, grid);
+    if (shows_compaction_notes()) draw_compaction_notes(canvas_, window_, grid);
     if (has_bar())
       draw_compaction_bar(canvas_, window_, grid, canvas_.line_at(rows_bottom(), bar_height()));
   }
@@ -444,7 +447,9 @@ class RevisionPainter {
 
   std::string record_label(const KeyLine& row, const KeyRecord& record, const RecordLook& look,
                            double available_width) const {
-    const std::string word = look.word;
+    // The note beside or below a kept record says so, and why.
+    const bool has_note = record.state == KeyRecord::State::Kept && shows_compaction_notes();
+    const std::string word = has_note ? "" : look.word;
     const auto fitting = [&](const std::vector<std::string>& labels) {
       return canvas_.fitting(labels, available_width, Face::Small);
     };

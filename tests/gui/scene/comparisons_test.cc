@@ -1,5 +1,6 @@
 // Checks each comparison that a headline states against the worlds around its step, in generated runs with bugs on and
-// safety rules off, and checks that its view draws what it names. ORRERY_SCENARIOS sets the number of runs.
+// safety rules off, and checks that its view draws what it names. ORRERY_SCENARIOS sets the number of runs, and
+// ORRERY_FIRST_SEED skips the runs before one that failed.
 #include <cstdlib>
 #include <map>
 
@@ -15,13 +16,19 @@ namespace {
 
 class ComparisonCheck {
  public:
-  ComparisonCheck(const narration::StepScene& step, const Comparison& comparison)
-      : step_(step), on_(comparison), sentence_(describe_comparison(comparison)) {
+  // `changes` is null for a view that is drawn right after a long command.
+  ComparisonCheck(const narration::StepScene& step, const Comparison& comparison,
+                  const narration::ChangeLog* changes)
+      : step_(step),
+        on_(comparison),
+        sentence_(describe_comparison(comparison)),
+        has_changes_(changes != nullptr) {
     constexpr Size kPanel{830, 480};
     const Scene scene{.now = step.after,
                       .before = step.before,
                       .member = step.member,
                       .viewport_size = kPanel,
+                      .changes = changes,
                       .comparison = &comparison};
     constexpr std::array kViews{draw_raft_logs, draw_revisions, draw_watchers, draw_interval_tree};
     picture_ = kViews.at(static_cast<std::size_t>(comparison.view))(scene);
@@ -87,6 +94,8 @@ class ComparisonCheck {
     EXPECT_EQ(one.bound,
               one.bound > one.revision ? store.compact_revision() : store.current_revision());
     EXPECT_EQ(on_.held, !step_.is->handlers.find(step_.lane->no)->error);
+    if (names(picture_, "No keys.")) return draws(sentence_);
+    if (has_changes_) draws(text(" at revision {}: ", one.revision));
   }
 
   // The backend's records are searched, where the member asks its key index.
@@ -121,6 +130,7 @@ class ComparisonCheck {
     const std::int64_t modified = one.finding.record ? one.finding.record->mod_revision : 0;
     EXPECT_EQ(on_.held, modified > one.finding.compare.number);
     if (on_.held) draws("holds: it is");
+    if (modified > 0) draws(text("{} at revision {},", one.finding.key.view(), modified));
   }
 
   void operator()(const WatcherStart& one) const {
@@ -188,6 +198,7 @@ class ComparisonCheck {
   const narration::StepScene& step_;
   const Comparison& on_;
   std::string sentence_;
+  bool has_changes_;
   Picture picture_;
 };
 
@@ -237,13 +248,16 @@ void play_comparing_run(ShownRun& run, std::uint64_t seed) {
                                           : comparing_line(random, members));
     run.console.execute("run 5ms");
   }
+  run.run("");  // reads the changes of those lines
 }
 
 TEST(Comparisons, AgreeWithTheWorldsAroundTheirStepAndAreDrawn) {
   constexpr int kChecksOfAKind = 6;  // in each run and for each outcome, since each draws a picture
   const char* const runs = std::getenv("ORRERY_SCENARIOS");
+  const char* const first = std::getenv("ORRERY_FIRST_SEED");
+  const std::uint64_t last = runs == nullptr ? 30 : std::stoul(runs);
   std::map<std::pair<std::size_t, bool>, int> seen;
-  for (std::uint64_t seed = 1; seed <= (runs == nullptr ? 30U : std::stoul(runs)) && !HasFailure();
+  for (std::uint64_t seed = first == nullptr ? 1 : std::stoul(first); seed <= last && !HasFailure();
        ++seed) {
     ShownRun run;
     play_comparing_run(run, seed);
@@ -260,7 +274,8 @@ TEST(Comparisons, AgreeWithTheWorldsAroundTheirStepAndAreDrawn) {
       if (count > kChecksOfAKind && count % 16 != 0 && !found->is_rule_off) continue;
       SCOPED_TRACE(text("seed {}, step {}", seed, at + 1));
       const narration::StepScene step(before, action, world);
-      std::visit(ComparisonCheck(step, *found), found->detail);
+      std::visit(ComparisonCheck(step, *found, &run.branch_summary().changes()), found->detail);
+      std::visit(ComparisonCheck(step, *found, nullptr), found->detail);
       ++seen[kind];
     }
   }

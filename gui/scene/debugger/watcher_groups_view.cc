@@ -31,6 +31,8 @@ constexpr double kTightWatcherRow = 17;
 constexpr double kRoomyWatcherRow = 44;
 constexpr double kBufferLine = 16;
 constexpr double kGhostLine = 18;
+constexpr double kStatusLine = 14;
+constexpr double kSectionGap = 14;
 constexpr double kWatcherIndent = 24;            // leaves room for the arrow of a move
 constexpr std::size_t kWatchersWithBuffers = 3;  // at most, unless the user zooms in
 constexpr std::int64_t kLastRow = 1 << 30;       // keeps sums of row numbers within 32 bits
@@ -155,6 +157,8 @@ class WatcherPainter {
     choose_lines();
     const auto shown = static_cast<double>(std::max<std::size_t>(1, shown_.size()));
     pitch_ = std::clamp(free / shown - extra, row, px(kRoomyWatcherRow));
+    const double spare = is_compact_ ? 0 : free - shown * (pitch_ + extra);
+    gap_ = std::clamp(spare / static_cast<double>(section_count()), 0.0, px(kSectionGap));
   }
 
   // How much a section's next line deserves a row; 0 is the most urgent.
@@ -283,6 +287,7 @@ class WatcherPainter {
         if (one.section == section) y = draw_row(one, axis, y);
       }
       if (ghosts_.contains(section)) y = draw_ghost(*ghosts_.at(section), y);
+      y += gap_;
     }
     if (moved_from_.is_null() || moved_to_.is_null()) return;
     canvas_.picture().begin({.name = "move arrow", .quiet = true});
@@ -350,15 +355,23 @@ class WatcherPainter {
     return highlight.touched && !scene_.evidence.names(narration::NamedItem::Kind::Watcher);
   }
 
-  void write_status(const ShownWatcher& one, const Rect& at) {
+  void write_status(const ShownWatcher& one, Rect at) {
     std::vector<std::string> status = watcher_status(scene_, changes_, one);
     if (is_compact_ && one.section != 0) status = {kSectionLooks[one.section].name};
     status.emplace_back();
     const bool is_bad =
         one.section >= 2 || (one.section == 1 && one.events.first_needed() < compacted());
     const Color calm = is_now(one) ? Color::Accent : Color::Muted;
-    canvas_.write(at, canvas_.fitting(status, at.width() - 1, Face::Small),
-                  is_bad ? Color::Bad : calm, Face::Small);
+    const Color color = is_bad ? Color::Bad : calm;
+    std::vector<std::string> outcomes = watcher_outcome(scene_, one);
+    outcomes.emplace_back();
+    const std::string outcome = canvas_.fitting(outcomes, at.width() - 1, Face::SmallStrong);
+    if (!outcome.empty() && at.height() >= px(2 * kStatusLine + 2)) {
+      at = Rect(at.left(), at.centre().y(), at.width(), px(kStatusLine));
+      canvas_.write(at, outcome, color, Face::SmallStrong);
+      at.translate(0, -at.height());
+    }
+    canvas_.write(at, canvas_.fitting(status, at.width() - 1, Face::Small), color, Face::Small);
   }
 
   double draw_row(const ShownWatcher& one, const RevisionAxis& axis, double y) {
@@ -391,13 +404,14 @@ class WatcherPainter {
   }
 
   double draw_ghost(const narration::StateChange& change, double y) {
-    static constexpr std::array kReasons{"caught up", "unblocked, but behind", "channel full",
-                                         "compacted"};
+    static constexpr std::array kReasons{"caught up", "must catch up", "channel full", "compacted"};
     const auto& moved = *change.as<narration::WatcherMoved>();
     const auto stay = time_in_old_group(scene_, change);
     const std::string duration = stay ? " for " + narration::time_text(*stay) : "";
     const std::string_view group = narration::group_name(moved.from);
-    const std::string reason = kReasons.at(static_cast<std::size_t>(section_of(moved.to)));
+    const auto to = static_cast<std::size_t>(section_of(moved.to));
+    const bool was_victim = static_cast<std::size_t>(section_of(moved.from)) == 2;
+    const std::string reason = was_victim && to < 2 ? "its retry succeeded" : kReasons.at(to);
     const Rect line(px(kWatcherIndent), y + 1, canvas_.width() - px(kWatcherIndent + 12),
                     px(kGhostLine) - 2);
     const std::string words =
@@ -474,6 +488,7 @@ class WatcherPainter {
   double top_ = 0;  // of the groups
   double bottom_ = 0;
   double pitch_ = 0;
+  double gap_ = 0;  // below each group
   double range_left_ = 0;
   double axis_left_ = 0;
   double status_left_ = 0;

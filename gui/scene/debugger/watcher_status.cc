@@ -54,14 +54,25 @@ const narration::StateChange* latest_change(const ShownChanges& changes, const S
   return found == changes.rend() ? nullptr : *found;
 }
 
+StatusWords against_history(std::int64_t needed, std::int64_t compacted) {
+  if (needed >= compacted) {
+    return {text("needs {}, and the history begins at {}", needed, compacted),
+            text("needs {}; history from {}", needed, compacted),
+            text("{} \u2265 {}", needed, compacted)};
+  }
+  return {text("needs {}, but the history begins at {}", needed, compacted),
+          text("needs {}, compacted", needed), "too late"};
+}
+
 // What a watcher is owed, which is all that there is to say while nothing happens to it.
 StatusWords backlog_of(const Scene& scene, const ShownWatcher& one) {
   const std::optional<std::uint64_t> owed = one.events.owed_count();
   const std::int64_t behind =
       scene.running(scene.member)->store.current_revision() + 1 - one.events.first_needed();
   if (one.section == 0 || behind <= 0) return {one.owner.paused ? "reader paused" : "", ""};
-  if (one.events.first_needed() < scene.running(scene.member)->store.compact_revision())
-    return {text("needs {}, compacted", one.events.first_needed()), "too late"};
+  const std::int64_t compacted = scene.running(scene.member)->store.compact_revision();
+  if (one.events.first_needed() < compacted)
+    return against_history(one.events.first_needed(), compacted);
   if (owed) return {text("{} to send", *owed)};
   return {counted(static_cast<std::uint64_t>(behind), "revision") + " behind",
           text("{} behind", behind), "behind"};
@@ -109,20 +120,34 @@ StatusWords news_of(const Scene& scene, const ShownWatcher& one) {
 // What the step compared, if it was about this watcher.
 StatusWords operands_of(const Scene& scene, const ShownWatcher& one) {
   if (scene.comparison == nullptr || scene.comparison->watcher != one.line.watcher_key) return {};
-  if (compared<ChannelRoom>(scene) != nullptr) {
-    if (!scene.comparison->held) return {"no room in the channel", "channel full", "full"};
-    return {"event queued", "queued"};
+  if (const auto* room = compared<ChannelRoom>(scene)) {
+    if (scene.comparison->held) return {"event queued", "queued"};
+    return {text("all {} slots of its channel are taken", room->slots), "no room in the channel",
+            "channel full", "full"};
   }
   const auto against_store = [](const char* verb, std::int64_t revision, std::int64_t store) {
     const char* const sign = revision > store ? ">" : "\u2264";
-    return StatusWords{text("{} {} {} store's {}", verb, revision, sign, store),
+    return StatusWords{text("{} {}, and the store is at {}", verb, revision, store),
+                       text("{} {}; store at {}", verb, revision, store),
                        text("{} {} {}", revision, sign, store)};
   };
   if (const auto* start = compared<WatcherStart>(scene); start != nullptr && start->revision > 0)
-    return against_store("new, from", start->revision, start->store);
+    return against_store("starts at", start->revision, start->store);
   if (const auto* state = compared<CatchUpState>(scene))
     return against_store("needs", state->needed, state->store);
+  if (const auto* need = compared<HistoryNeed>(scene))
+    return against_history(need->needed, need->compacted);
   return {};
+}
+
+StatusWords outcome_of_send(const ChannelRoom& room, bool fits, const ShownWatcher& one) {
+  if (fits) {
+    return {text("its channel had room: {} of {} slots taken", room.used, room.slots),
+            "its channel had room"};
+  }
+  if (one.section != 2) return {"so it is tried again later", "retried later"};
+  return {text("so revision {} waits for a retry", one.events.first_needed()),
+          text("so {} must wait", one.events.first_needed())};
 }
 
 }  // namespace
@@ -144,15 +169,18 @@ std::vector<WatchBuffer> buffers_of(const Scene& scene, const ShownWatcher& one)
   }
   if (one.owner.watch != nullptr && one.owner.watch->app_paused)
     out.push_back({"client buffer", with_commas(one.owner.watch->buffered_events)});
+  if (one.owner.watch != nullptr && one.owner.watch->paused)
+    out.push_back({"client", "not reading"});
   return out;
 }
 
 std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& changes,
                                         const ShownWatcher& one) {
   if (one.line.relevance == WatcherRelevance::Removed) return {"canceled"};
-  if (one.line.watcher->place == watch::Place::Compacted)
-    return {text("needs {}, compacted", one.line.watcher->min_revision), "too late"};
   if (StatusWords words = operands_of(scene, one); !words.empty()) return words;
+  const std::int64_t compacted = scene.running(scene.member)->store.compact_revision();
+  if (one.line.watcher->place == watch::Place::Compacted)
+    return against_history(one.line.watcher->min_revision, compacted);
   if (one.section != 0) return backlog_of(scene, one);
   if (const auto* moved = latest_change<narration::WatcherMoved>(changes, one)) {
     const std::string_view from = narration::group_name(moved->as<narration::WatcherMoved>()->from);
@@ -168,6 +196,19 @@ std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& 
   const char* const what = delivered.events == 0 ? "progress:" : "delivered";
   return {text("{} revision {}", what, delivered.revision), text("{} {}", what, delivered.revision),
           delivered.events == 0 ? "progress" : "delivered"};
+}
+
+std::vector<std::string> watcher_outcome(const Scene& scene, const ShownWatcher& one) {
+  const Comparison* last = scene.comparison;
+  if (last == nullptr || last->watcher != one.line.watcher_key) return {};
+  if (last->is_rule_off) return {"yet it goes on: a safety rule is off", "a rule is off"};
+  if (const auto* room = last->as<ChannelRoom>()) return outcome_of_send(*room, last->held, one);
+  if (const auto* need = last->as<HistoryNeed>()) {
+    if (last->held) return {"so it can catch up"};
+    return {need->is_canceled ? "so it is canceled" : "so it cannot catch up"};
+  }
+  if (last->held) return {"nothing is left to send, so it is synced", "so it is synced"};
+  return {"it is behind, so it is unsynced", "behind, so unsynced"};
 }
 
 std::string describe_watcher(const Scene& scene, const ShownChanges& changes,

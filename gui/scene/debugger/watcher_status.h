@@ -18,9 +18,9 @@ struct SectionLook {
 };
 
 inline constexpr std::array<SectionLook, kWatcherSections> kSectionLooks{{
-    {"synced", "gets events as writes are applied"},
-    {"unsynced", "catches up from the history"},
-    {"victims", "too slow: the channel was full"},
+    {"synced", "owed nothing: gets writes at once"},
+    {"unsynced", "behind: catches up from history"},
+    {"victims", "too slow: channel full, retried later"},
     {"canceled", "gets no more events"},
 }};
 
@@ -47,6 +47,8 @@ std::vector<WatchBuffer> buffers_of(const Scene& scene, const ShownWatcher& one)
 // What the step did to the watcher, or else what holds it up. Longest first; the first may be empty.
 std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& changes,
                                         const ShownWatcher& one);
+// What follows from that status, for a second line. Longest first; none if nothing follows.
+std::vector<std::string> watcher_outcome(const Scene& scene, const ShownWatcher& one);
 std::string describe_watcher(const Scene& scene, const ShownChanges& changes,
                              const ShownWatcher& one);
 // Since when its reader has been paused, and what has piled up. requires: it is paused

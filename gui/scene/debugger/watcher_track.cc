@@ -11,6 +11,7 @@ namespace {
 constexpr double kEventDot = 4.5;
 constexpr double kBufferGauge = 46;
 constexpr double kLeastBufferGauge = 14;
+constexpr double kBufferArrow = 14;
 
 void draw_event_dot(Canvas& canvas, Point at, EventProgress progress, Color owed) {
   const double radius = canvas.px(kEventDot);
@@ -22,9 +23,16 @@ void draw_event_dot(Canvas& canvas, Point at, EventProgress progress, Color owed
 
 void draw_bookmark(Canvas& canvas, Point tip, Color color) {
   canvas.picture().add({.kind = Shape::Kind::Icon,
-                        .at = Rect::around(tip, canvas.px(5.5)),
+                        .at = Rect::around(tip, canvas.px(7)),
                         .pen = color,
                         .icon = Icon::Arrow});
+}
+
+void draw_buffer_gauge(Canvas& canvas, Rect bar, double share) {
+  canvas.picture().round(bar, Color::Line, Color::None, 1, canvas.px(2));
+  bar.set_width(share > 0 ? std::max(canvas.px(2), bar.width() * share) : 0);
+  canvas.picture().round(bar, share >= 1 ? Color::Bad : Color::Accent, Color::None, 1,
+                         canvas.px(2));
 }
 
 std::string buffer_label(const WatchBuffer& buffer, bool has_amount) {
@@ -65,12 +73,15 @@ void draw_watcher_track(Canvas& canvas, const RevisionAxis& axis, const Rect& li
 
 void draw_watch_buffers(Canvas& canvas, Rect line, const std::vector<WatchBuffer>& buffers) {
   const auto width_of_labels = [&](bool has_amounts) {
-    double out = 0;
-    for (const WatchBuffer& one : buffers)
-      out += canvas.text_width(buffer_label(one, has_amounts), Face::Small) + canvas.px(15);
+    double out = -canvas.px(kBufferArrow);
+    for (const WatchBuffer& one : buffers) {
+      out += canvas.text_width(buffer_label(one, has_amounts), Face::Small) +
+             canvas.px(kBufferArrow + 5);
+    }
     return out;
   };
-  const auto count = static_cast<double>(buffers.size());
+  const double count = std::max(1.0, static_cast<double>(std::ranges::count_if(
+                                         buffers, [](const auto& one) { return one.share >= 0; })));
   const bool has_amounts =
       width_of_labels(true) + count * canvas.px(kLeastBufferGauge) <= line.width();
   const double gauge = std::clamp((line.width() - width_of_labels(has_amounts)) / count,
@@ -80,15 +91,21 @@ void draw_watch_buffers(Canvas& canvas, Rect line, const std::vector<WatchBuffer
   canvas.picture().box(Rect(line.left() - 2, line.top(), used + 2, line.height()), Color::Card);
   for (const WatchBuffer& one : buffers) {
     const std::string label = buffer_label(one, has_amounts);
-    const bool is_full = one.share >= 1;
-    if (canvas.text_width(label, Face::Small) + gauge + canvas.px(5) > line.width()) return;
-    const double end = canvas.write(line, label, is_full ? Color::Bad : Color::Muted, Face::Small);
-    Rect bar(end + canvas.px(3), line.centre().y() - canvas.px(3.5), gauge, canvas.px(7));
-    line = from_x(line, bar.right() + canvas.px(10));
-    if (one.share < 0) continue;
-    canvas.picture().round(bar, Color::Line, Color::None, 1, canvas.px(2));
-    bar.set_width(one.share > 0 ? std::max(canvas.px(2), gauge * one.share) : 0);
-    canvas.picture().round(bar, is_full ? Color::Bad : Color::Accent, Color::None, 1, canvas.px(2));
+    const double wide = one.share < 0 ? 0 : gauge;
+    if (canvas.text_width(label, Face::Small) + wide + canvas.px(3) > line.width()) return;
+    // An event passes them from left to right, and they fill from the right.
+    if (&one != &buffers.front()) {
+      const Point between(line.left() - canvas.px(kBufferArrow / 2), line.centre().y());
+      canvas.picture().add({.kind = Shape::Kind::Icon,
+                            .at = Rect::around(between, canvas.px(4)),
+                            .pen = Color::Muted,
+                            .icon = Icon::Arrow});
+    }
+    const double end =
+        canvas.write(line, label, one.share >= 1 ? Color::Bad : Color::Muted, Face::Small);
+    const Rect bar(end + canvas.px(3), line.centre().y() - canvas.px(3.5), wide, canvas.px(7));
+    line = from_x(line, bar.right() + canvas.px(kBufferArrow));
+    if (one.share >= 0) draw_buffer_gauge(canvas, bar, one.share);
   }
 }
 

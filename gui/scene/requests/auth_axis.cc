@@ -29,13 +29,15 @@ std::string permitted_keys_text(const Interval& range) {
   if (range == Interval()) return "every key";
   std::string label = range_label(range);
   if (range.end.empty() || !label.ends_with(')') || is_one_key(range)) return label;
-  return text("{} to {}", key_text(range.begin.view()), key_text(range.end.view()));
+  return text("[{0}, {1}), which excludes {1}", key_text(range.begin.view()),
+              key_text(range.end.view()));
 }
 
 // From the longest to the shortest.
 std::vector<std::string> bar_labels(const PermissionRow& row, const PermissionBar& bar) {
   if (row.kind == PermissionRow::Kind::Merged) {
-    return {permitted_keys_text(bar.range), range_label(bar.range, shared_prefix({bar.range})), ""};
+    return {permitted_keys_text(bar.range), range_label(bar.range),
+            range_label(bar.range, shared_prefix({bar.range})), ""};
   }
   if (bar.revoked_step != 0) {
     return {"revoked at step " + with_commas(bar.revoked_step), "revoked", ""};

@@ -187,9 +187,9 @@ TEST_F(RequestPanels, EveryStepOfARequestFitsEveryPanel) {
 TEST_F(RequestPanels, TheAuthPanelShowsRolesMergedRangesAndTheCheckThatDeniedARequest) {
   act(kUsers);
   std::string auth = panel_text(draw_auth);
-  EXPECT_THAT(auth, HasSubstr("role app: read c to e"));
-  EXPECT_THAT(auth, HasSubstr("alice may read a to e"));
-  EXPECT_THAT(auth, HasSubstr("alice may write a to c"));
+  EXPECT_THAT(auth, HasSubstr("role app: read [c, e), which excludes e"));
+  EXPECT_THAT(auth, HasSubstr("alice may read [a, e)"));
+  EXPECT_THAT(auth, HasSubstr("alice may write [a, c)"));
   EXPECT_THAT(auth, Not(HasSubstr("diverged")));
   act("role revoke-permission app a c --user=root:pw\nput a 1 --user=alice:pw");
   auth = panel_text(draw_auth);
@@ -206,7 +206,7 @@ TEST_F(RequestPanels, TheAuthPanelChecksAnyUsersAccessToAKeyWithoutARequest) {
   EXPECT_THAT(panel_text(draw_auth), HasSubstr("May root access d? read: yes write: yes"));
   EXPECT_THAT(panel_text(draw_auth), HasSubstr("root may write every key"));
   view_.filter = "app";
-  EXPECT_THAT(panel_text(draw_auth), HasSubstr("role app: read, write a to c"));
+  EXPECT_THAT(panel_text(draw_auth), HasSubstr("role app: read, write [a, c)"));
   view_.filter = "nobody";
   EXPECT_THAT(panel_text(draw_auth), HasSubstr("No user or role matches"));
 }

@@ -133,6 +133,15 @@ std::string describe_change(const sim::World& world, const raftpb::Entry& entry)
   return {};
 }
 
+// requires: the text has that many
+std::string_view last_characters(std::string_view text, std::size_t count) {
+  std::size_t from = text.size();
+  while (count > 0) {
+    if (begins_character(text[--from])) --count;
+  }
+  return text.substr(from);
+}
+
 }  // namespace
 
 std::string cut(std::string_view text, std::size_t max_characters) {
@@ -169,11 +178,12 @@ std::string shown_key(BytesView key, std::size_t max_characters) {
     return printable;
   // A start of only a few characters would say nothing.
   const std::size_t head = max_characters > kMaxCharacters ? max_characters / 4 : 0;
-  std::size_t tail = printable.size();
-  for (std::size_t kept = head + 3; kept < max_characters;) {
-    if (begins_character(printable[--tail])) ++kept;
-  }
-  return cut(printable, head + 3) + printable.substr(tail);
+  // A path loses whole segments, because "...fault/web" would read as another name.
+  const std::string_view end = last_characters(printable, max_characters - 3);
+  const std::size_t slash = end.find('/');
+  if (slash < end.size() - 1) return "..." + std::string(end.substr(slash));
+  if (printable[printable.size() - end.size() - 1] == '/') return "..." + std::string(end);
+  return cut(printable, head + 3).append(last_characters(printable, max_characters - head - 3));
 }
 
 std::string describe_range(BytesView key, BytesView range_end) {

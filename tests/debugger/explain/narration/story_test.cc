@@ -171,7 +171,7 @@ TEST(Story, ShowsKeysAndValuesAsTheyWereTyped) {
   EXPECT_EQ(narrate_put("", "grüße-an-alle-die-es-lesen"),
             "c1 sends n1 a request: put \"\" grüße-an-alle-d....");
   EXPECT_EQ(narrate_put("/grüße/an/alle/die/es/lesen/und/größer/7", ""),
-            "c1 sends n1 a request: put /grüße/a...es/lesen/und/größer/7 \"\".");
+            "c1 sends n1 a request: put .../die/es/lesen/und/größer/7 \"\".");
   EXPECT_EQ(narrate_put("one\ntwo", std::string_view("\xff\x00\x01", 3)),
             "c1 sends n1 a request: put one\\ntwo 0xff0001.");
 }

@@ -101,6 +101,8 @@ class DiagramPainter {
     std::size_t arrows = 0;
     std::size_t columns = 1;
     double column_width = 0;
+    double legible_width = 0;  // of a column, in the smallest face
+    bool is_tree = false;
     std::map<std::string, double> widths = {};  // of the cells that have a heading, by that
   };
 
@@ -116,6 +118,10 @@ class DiagramPainter {
       if (!cell.column) continue;
       grid.columns = std::max(grid.columns, *cell.column + 1);
       grid.column_width = std::max(grid.column_width, width);
+      grid.legible_width =
+          std::max({grid.legible_width, measurer_.width(cell.text, Face::Small) + px(4),
+                    measurer_.width(cell.detail, Face::Small) + px(4)});
+      grid.is_tree = grid.is_tree || !cell.id.empty();
     }
   }
 
@@ -128,11 +134,20 @@ class DiagramPainter {
            px(2 * kCellPadding);
   }
 
+  // A grid whose words would be cut continues in further rows, which are equally long. A tree's edges forbid that.
+  std::size_t columns_in_a_row(const Needs& grid) const {
+    const double gap = px(kDiagramCellGap);
+    const auto fitting = static_cast<std::size_t>(
+        std::max(1.0, (right_ - left_ + gap) / (grid.legible_width + gap)));
+    const std::size_t rows = grid.is_tree ? 1 : (grid.columns + fitting - 1) / fitting;
+    return (grid.columns + rows - 1) / rows;
+  }
+
   // From the start of one column to the start of the next.
-  double pitch_of(const std::string& grid) const {
-    const Needs& needs = grids_.at(grid);
-    return std::min(needs.column_width + px(kDiagramCellGap),
-                    (right_ - left_ + px(kDiagramCellGap)) / static_cast<double>(needs.columns));
+  double pitch_of(const Needs& grid) const {
+    return std::min(
+        grid.column_width + px(kDiagramCellGap),
+        (right_ - left_ + px(kDiagramCellGap)) / static_cast<double>(columns_in_a_row(grid)));
   }
 
   // Takes a smaller face if the text does not fit.
@@ -193,14 +208,18 @@ class DiagramPainter {
     Needs& needs = bands_[band.id];
     const double height = px(needs.has_detail ? 40 : 28);
     const double above = has_above ? px(kCellLine) : 0;
-    const double pitch = pitch_of(band.grid);
+    const double pitch = pitch_of(grids_.at(band.grid));
+    const std::size_t in_a_row = columns_in_a_row(grids_.at(band.grid));
     double x = left_;
     y_ += above;
+    const double top = y_;
     for (const DiagramCell& cell : band.cells) {
       const double widest = std::max(natural_width(cell), needs.widths[cell.above]);
       double width = std::min(widest + (cell.share ? px(90) : 0), right_ - left_);
       if (cell.column) {
-        x = left_ + pitch * static_cast<double>(*cell.column);
+        const std::size_t row = *cell.column / in_a_row;
+        x = left_ + pitch * static_cast<double>(*cell.column % in_a_row);
+        y_ = top + (height + above + px(kDiagramCellGap)) * static_cast<double>(row);
         width = pitch - px(kDiagramCellGap);
       } else if (x + width > right_ + 0.5) {
         x = left_;

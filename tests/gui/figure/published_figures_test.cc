@@ -108,10 +108,9 @@ void expect_to_hold_still(const Figure& figure, FigureScreen screen) {
     frames.back() = frame;
     const std::vector<FigurePane> panes = lay_out_frame(frames, "", false, screen.width, metrics);
     ASSERT_EQ(height_of_panes(panes, screen.width), first) << frame.caption;
-    if (screen.width == kLaptopScreen.width) {
-      EXPECT_EQ(scene::LegibilityCheck(panes.front().picture, *metrics.measurer).elided(),
-                scene::Flaws());
-    }
+    EXPECT_EQ(scene::LegibilityCheck(panes.front().picture, *metrics.measurer).elided(),
+              scene::Flaws())
+        << "at a width of " << screen.width;
     const double code = panes.back().code.empty() ? 0 : panes.back().picture.size.height();
     const auto lines = scene::wrapped(*metrics.measurer, frame.caption, scene::Face::BodyMedium,
                                       screen.width - 32);

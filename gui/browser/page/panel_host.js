@@ -7,6 +7,8 @@
 
 // These share the lab guide's column, so that they never cover the picture that they talk about.
 const kSidePanels = ['lab', 'narration', 'why'];
+// Where the panels share one stack, the tabs of these lists come after those of the views.
+const kListPanels = ['breakpoints', 'pinned', 'next-steps'];
 const kMostStacksBelow1280 = 3;
 /** @type {Placement} */
 const kNoPlacement = { folded: [], guest: '', room: '', offer: '', offered_panel: '', framed: '' };
@@ -334,11 +336,12 @@ class PanelHost {
     (stacks.find(({ panels }) => panels.includes(host)) ?? stacks[0]).panels.push(...[...this.added].filter((name) => !names.includes(name)));
     side.panels = kSidePanels.filter((name) => (name === 'why' ? cover.why_share > 0 : this.side.has(name)));
     /** @type {(node: LayoutNode) => LayoutNode} */
-    const folded = (node) => stack(PanelHost.namesIn(node).filter((name) => name !== 'previews'), node.share);
+    const folded = (node) => stack(PanelHost.namesIn(node).filter((name) => name !== 'previews')
+      .sort((a, b) => Number(kListPanels.includes(a)) - Number(kListPanels.includes(b))), node.share);
     const { classList } = document.documentElement;
     // A lab's text talks about the picture, so a tall phone shows both.
     if (!this.isMaximized && !classList.contains('wide') && classList.contains('tall') && side.panels.includes('lab')) {
-      return { ...root, kind: 'column', parts: [stack(PanelHost.namesIn(main), 2), stack(side.panels, 3)] };
+      return { ...root, kind: 'column', parts: [{ ...folded(main), share: 2 }, stack(side.panels, 3)] };
     }
     const lines = this.showsScenario ? [stack(['scenario'], main.share * scenarioShare)] : [];
     if (this.isMaximized || !classList.contains('wide')) return folded({ ...root, parts: [main, side, ...lines] });

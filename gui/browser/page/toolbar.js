@@ -17,9 +17,9 @@ class Toolbar {
     this.layouts = layouts;
     this.forms = new FormDialog(page.run, () => page.console.revealOutput());
     for (const button of at('actions').querySelectorAll('button')) button.onclick = () => this.openForm(button.dataset.form ?? '');
-    at('request').onclick = () => page.menu.open('Request', [...requests.map(({ form, label }) => menuRow('', label, () => this.openForm(form))),
-      menuRow('restart', 'Restart a member…', () => this.openForm('restart')),
-      menuRow('hand', 'Heal all partitions', () => page.run.execute('heal'))], at('request'));
+    at('request').onclick = () => page.menu.open('Request', requests.map(({ form, label }) => menuRow('', label, () => this.openForm(form))), at('request'));
+    at('repair').onclick = () => page.menu.open('Repair', [menuRow('restart', 'Restart a member…', () => this.openForm('restart')),
+      menuRow('hand', 'Heal all partitions', () => page.run.execute('heal'))], at('repair'));
     at('file-menu').onclick = () => page.menu.open('File', this.fileRows(), at('file-menu'));
     at('view-menu').onclick = async () => page.menu.open('View', await this.viewRows(), at('view-menu'));
     at('help').onclick = () => showHelp(page);

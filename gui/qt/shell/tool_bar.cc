@@ -77,7 +77,8 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
   continue_->setToolTip(phrase("Continue: run forward to the next breakpoint (F5)"));
   granularity_->setToolTip(phrase("Step granularity: how far Step and Back go"));
   add_all(row_, {reverse_, back_, play_, speed_, step_, granularity_, continue_, run_to_});
-  add_form_buttons(session);
+  add_form_buttons();
+  add_repair_button(session);
   for (Button* button : buttons()) button->set_compact(true);
   speed_->set_compact(true);
   for (int i = 0; i < views_->count(); ++i) views_->part(i)->set_compact(true);
@@ -91,17 +92,12 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
   on_events(this, {QEvent::Resize, QEvent::PaletteChange, QEvent::FontChange}, [this] { fit(); });
 }
 
-void ToolBar::add_form_buttons(Session* session) {
+void ToolBar::add_form_buttons() {
   for (const scene::RequestMenuEntry& entry : scene::request_menu()) {
     if (entry.starts_group) request_menu_->addSeparator();
     request_menu_->addAction(phrase(entry.label) + u'\u2026', this,
                              [this, id = q(entry.form)] { Q_EMIT form_requested(id); });
   }
-  request_menu_->addSeparator();
-  request_menu_->addAction(phrase("Restart a member\u2026"), this,
-                           [this] { Q_EMIT form_requested(QStringLiteral("restart")); });
-  request_menu_->addAction(phrase("Heal all partitions"), this,
-                           [session] { session->attempt(QStringLiteral("heal")); });
   connect(request_, &QAbstractButton::clicked, this,
           [this] { drop_down(*request_menu_, *request_); });
   row_->addWidget(request_);
@@ -117,6 +113,18 @@ void ToolBar::add_form_buttons(Session* session) {
   }
 }
 
+void ToolBar::add_repair_button(Session* session) {
+  auto* menu = new QMenu(this);
+  menu->addAction(phrase("Restart a member\u2026"), this,
+                  [this] { Q_EMIT form_requested(QStringLiteral("restart")); });
+  menu->addAction(phrase("Heal all partitions"), this,
+                  [session] { session->attempt(QStringLiteral("heal")); });
+  repair_ = new Button(theme_, Button::Kind::Plain, Icon::Hand, phrase("Repair"), this);
+  repair_->setToolTip(phrase("Repair: restart a member, or heal the partitions"));
+  connect(repair_, &QAbstractButton::clicked, this, [this, menu] { drop_down(*menu, *repair_); });
+  row_->addWidget(repair_);
+}
+
 Button* ToolBar::form_button(const QString& id) {
   const auto found = std::ranges::find_if(
       forms_, [&id](const Button* button) { return button->objectName() == id; });
@@ -125,7 +133,7 @@ Button* ToolBar::form_button(const QString& id) {
 
 // In the order in which they give up their labels.
 std::vector<Button*> ToolBar::buttons() const {
-  std::vector<Button*> all{run_to_, reverse_, granularity_, play_, back_, continue_};
+  std::vector<Button*> all{run_to_, reverse_, repair_, granularity_, play_, back_, continue_};
   all.insert(all.end(), forms_.rbegin(), forms_.rend());
   all.insert(all.end(), {request_, step_});
   return all;
@@ -189,8 +197,8 @@ void ToolBar::fit() {
     button->setMinimumWidth(0);
     if (button == granularity_) button->set_label(Icon::Down, button->text());
   }
-  for (Button* button : {reverse_, forms_[2], forms_[1], forms_[0], request_, run_to_, granularity_,
-                         speed_, continue_}) {
+  for (Button* button : {reverse_, repair_, forms_[2], forms_[1], forms_[0], request_, run_to_,
+                         granularity_, speed_, continue_}) {
     if (overflows()) button->hide();
   }
 }

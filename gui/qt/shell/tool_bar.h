@@ -50,7 +50,8 @@ class ToolBar : public QWidget {
   QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
  private:
-  void add_form_buttons(Session* session);
+  void add_form_buttons();
+  void add_repair_button(Session* session);
   void fit();
   void show_all_labels();
   std::vector<Button*> buttons() const;
@@ -72,6 +73,7 @@ class ToolBar : public QWidget {
   SearchBox* search_;
   QHBoxLayout* row_;
   bool is_searching_ = false;  // the search box has borrowed the other controls' space
+  Button* repair_ = nullptr;
 };
 
 // Opens the menu below the button.

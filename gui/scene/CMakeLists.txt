@@ -18,7 +18,7 @@ orrery_library(scene SOURCES
   cluster/client_card.cc cluster/cluster_layout.cc cluster/cluster_model.cc cluster/cluster_summary.cc
   cluster/cluster_view.cc cluster/draw_clients.cc cluster/draw_links.cc cluster/draw_members.cc cluster/draw_messages.cc
   cluster/fault_lines.cc
-  actions/failpoint_options.cc actions/form_memory.cc queries/plain_terms.cc
+  actions/failpoint_options.cc actions/form_memory.cc actions/line_forms.cc queries/plain_terms.cc
   base/canvas.cc queries/entry_effects.cc debugger/folded_tree.cc
   debugger/interval_tree_view.cc base/key_labels.cc debugger/log_window.cc
   queries/member_status.cc debugger/raft_logs_view.cc debugger/revision_window.cc debugger/revisions_view.cc

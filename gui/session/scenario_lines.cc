@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "explain/narration/lock_holders.h"
+#include "gui/scene/actions/line_forms.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/requests/request_facts.h"
@@ -58,7 +59,8 @@ ScenarioLinesPanel::Listing ScenarioLinesPanel::catch_up(std::size_t max_steps) 
   }
   if (!is_followed) return Listing::Stopped;
   followed_steps_ = host_.branch().length();
-  if (!scenario().witness(run, max_steps)) return Listing::Unfinished;
+  model_.is_outdated = !scenario().witness(run, max_steps);
+  if (model_.is_outdated) return Listing::Unfinished;
   is_stale_ = false;
   list_lines();
   return Listing::Current;
@@ -143,6 +145,8 @@ void ScenarioLinesPanel::list_lines() {
   const result::CallIndex at_cursor(host_.world());
   const std::vector<std::string> labels = scenario::labels_of(all.lines());
   const EditStamp before = std::exchange(listed_, stamp());
+  // The form describes the cluster before its line, as it was.
+  if (before != listed_ && model_.draft && model_.draft->is_in_form) model_.draft.reset();
   if (before != listed_) wording_.forget();
   // The list follows the selected line, and would leave a newly typed one out of sight.
   if (before.changes == listed_.changes && !row_with(all.lines().back().id)) selected_ = 0;
@@ -171,6 +175,8 @@ void ScenarioLinesPanel::apply(const PanelAction& action) {
       host_.transcript().note("The last edit is undone.");
   } else if (verb == "cancel") {
     model_.draft.reset();
+  } else if (verb == "text") {
+    if (model_.draft) model_.draft->is_in_form = false;
   } else if (verb == "add" || verb == "paste") {
     const std::size_t last = model_.rows.size() - 1;
     model_.draft = {.at = (verb == "add" ? last : model_.selected.value_or(last)) + 1,
@@ -216,8 +222,12 @@ void ScenarioLinesPanel::apply_to_line(std::string_view verb, std::size_t index)
   if (verb == "line") choose_line(index);
   if (verb == "why") ask_why(index);
   if (verb == "follow") follow_line(index);
-  if (verb == "edit" && model_.is_editable)
-    model_.draft = {.at = index, .replaces = true, .lines = {{.text = model_.rows[index].text}}};
+  if ((verb == "edit" || verb == "change") && model_.is_editable) {
+    model_.draft = {.at = index,
+                    .replaces = true,
+                    .is_in_form = verb == "change" && form_of_row(index).has_value(),
+                    .lines = {{.text = model_.rows[index].text}}};
+  }
   if (verb == "below" && model_.is_editable) model_.draft = {.at = index + 1, .lines = {{}}};
   if (verb == "delete" && run_edit("scenario delete " + label_at(index))) select(0);
   if (verb == "up" || verb == "down") nudge_line(index, verb == "up" ? index - 1 : index + 1);
@@ -247,10 +257,22 @@ std::size_t ScenarioLinesPanel::moment_of(const scenario::UserLine& line) const 
   return fault != nullptr ? fault->at + fault->actions : line.end;
 }
 
+std::optional<scene::Form> ScenarioLinesPanel::form_of_row(std::size_t index) const {
+  if (index >= std::min(scenario().lines().size(), model_.rows.size())) return std::nullopt;
+  const scenario::UserLine& line = scenario().lines()[index];
+  std::optional<scene::Form> form =
+      scene::form_of_line(line.text, sim::Timeline(host_.timeline()).world_at(line.begin));
+  if (!form) return form;
+  form->title = text("Line {}: {}", label_at(index), form->title);
+  form->summary = "The scenario is played again with the changed line.";
+  form->submit = "Change";
+  return form;
+}
+
 void ScenarioLinesPanel::choose_line(std::size_t index) {
   const std::size_t moment = moment_of(scenario().lines()[index]);
   model_.draft.reset();
-  if (model_.selected == index && moment == host_.position()) return apply_to_line("edit", index);
+  if (model_.selected == index && moment == host_.position()) return apply_to_line("change", index);
   select(model_.rows[index].id);
   host_.scrub(moment);
 }
@@ -273,6 +295,8 @@ void ScenarioLinesPanel::drag_line(const PanelAction& action) {
 // Nothing of a draft runs until all of it is understood.
 void ScenarioLinesPanel::fix_draft(std::size_t index, std::string_view typed) {
   if (!model_.draft || index >= model_.draft->lines.size()) return;
+  // If the edit is refused, the panel shows the line as text, with the reason.
+  model_.draft->is_in_form = false;
   // A script's line may read differently at a prompt, so one that was left as it is must not be read again.
   if (model_.draft->replaces && model_.draft->lines.size() == 1 &&
       typed == model_.rows[model_.draft->at].text)

@@ -1,7 +1,8 @@
 // ScenarioLinesPanel is the Scenario panel: the lines of the current branch with their results, the selected one, and
 // the draft of a new one. An edit is the console's `scenario` command. Its view actions (panel_action.h) name a line
 // by its ID, as "@7", or by its label. Without a LINE, they are about the selected one.
-//   scenario line LINE [TOP]           select it and go there; again: edit it
+//   scenario line LINE [TOP]           select it and go there; again: change it
+//   scenario change LINE               in its form, or else as text; scenario text leaves the form for the text
 //   scenario previous, next            the same for a neighbor of the selected line
 //   scenario edit, insert, below LINE  scenario fix K TEXT       line K of the draft; scenario cancel
 //   scenario up, down, delete LINE     scenario add, paste TEXT  at the end, or below the selected line
@@ -15,6 +16,7 @@
 #include <string>
 #include <string_view>
 
+#include "gui/scene/actions/forms.h"
 #include "gui/scene/scenario/scenario_model.h"
 #include "gui/session/line_wording.h"
 #include "gui/session/panel_action.h"
@@ -61,6 +63,8 @@ class ScenarioLinesPanel {
   std::optional<std::size_t> row_with(std::uint64_t id) const;
   // The position right after the line, or after its fault has struck.
   std::size_t moment_of(const scenario::UserLine& line) const;
+  // The form of the line in this row, filled in; nothing if no form can write the line.
+  std::optional<scene::Form> form_of_row(std::size_t index) const;
 
  private:
   struct Nudge {

@@ -61,6 +61,15 @@ const char* ScenarioPanels::prompt_hint() const {
   return prompt_appends() ? "Add a line" : "Branch from here";
 }
 
+std::uint64_t ScenarioPanels::line_in_form() const {
+  const scene::ScenarioModel& model = lines_model();
+  return model.draft && model.draft->is_in_form ? model.rows[model.draft->at].id : 0;
+}
+
+std::optional<scene::Form> ScenarioPanels::line_form() const {
+  return line_in_form() == 0 ? std::nullopt : lines_.form_of_row(lines_model().draft->at);
+}
+
 // Commands that step or print are about the cursor, and leave it where it is.
 void ScenarioPanels::prepare_for(std::string_view typed) {
   if (!prompt_appends()) return;

@@ -4,7 +4,8 @@
 // A front end passes every view action that starts with "scenario" or "outcomes" to apply(), calls advance() between
 // repaints while has_work(), and shows the panels whenever it is notified. It handles `scenario copy`, with script(),
 // and `outcomes source FILE:LINE` itself. It shows Source for `scenario follow LINE`. While its prompt stands in
-// Scenario, it applies `scenario prompt TEXT` before it runs what was typed.
+// Scenario, it applies `scenario prompt TEXT` before it runs what was typed. While there is a line_in_form(), it shows
+// line_form(), which ends with kChangeLineAction and the form's commands, kEditAsTextAction or kCancelLineAction.
 #pragma once
 
 #include <array>
@@ -26,6 +27,9 @@ inline constexpr std::string_view kScenarioPanel = "scenario";
 inline constexpr std::string_view kOutcomesPanel = "outcomes";
 // A front end applies it before it opens a form.
 inline constexpr std::string_view kOpenFormAction = "scenario form";
+inline constexpr std::string_view kChangeLineAction = "scenario fix 1 ";
+inline constexpr std::string_view kEditAsTextAction = "scenario text";
+inline constexpr std::string_view kCancelLineAction = "scenario cancel";
 inline constexpr std::string_view kCopyScenarioAction = "scenario copy";
 inline constexpr std::string_view kFollowLineAction = "scenario follow ";
 inline constexpr const char* kFindOutcomeAction = "outcomes ask";
@@ -43,7 +47,7 @@ struct LineCommand {
 inline constexpr std::array kLineCommands{
     LineCommand{"Select the previous line", "Ctrl+Up", "scenario previous"},
     LineCommand{"Select the next line", "Ctrl+Down", "scenario next"},
-    LineCommand{"Change the line", "F2", "scenario edit", true},
+    LineCommand{"Change the line", "F2", "scenario change", true},
     LineCommand{"Insert a line below", "Shift+F2", "scenario below", true},
     LineCommand{"Move the line up", "Ctrl+Shift+Up", "scenario up"},
     LineCommand{"Move the line down", "Ctrl+Shift+Down", "scenario down"},
@@ -76,6 +80,9 @@ class ScenarioPanels {
   // Whether a line that is typed now goes to the end of the scenario. Otherwise it acts at the cursor, in a new branch.
   bool prompt_appends() const;
   const char* prompt_hint() const;
+  // The ID of the line that the user is changing in its form; 0 if there is none.
+  std::uint64_t line_in_form() const;
+  std::optional<scene::Form> line_form() const;
   const scene::ScenarioModel& lines_model() const { return lines_.model(); }
   const scene::OutcomesModel& map_model() const { return map_->model(); }
   // Whether these words of a search or a question ask if something can happen, as Find an outcome does.

@@ -50,9 +50,14 @@ async function editLines() {
   await shows('scenario', /5\. get a: a = 1/);
   await click('scenario', '3. put a 1');
   await click('scenario', 'Edit this line');
-  await page.ask(`document.activeElement.value = 'put a 2'`);
-  await page.press('Enter');
+  await page.until(`document.querySelector('#form[open] [name=value]')?.value === '1'`);
+  await page.ask(`Object.assign(document.querySelector('#form [name=value]'), { value: '2' }).oninput()`);
+  await page.click('#form button', 'Change');
   await shows('scenario', /a = 2; was: a = 1/);
+  await click('scenario', 'Edit this line');
+  await page.click('#form[open] button', 'Edit as text');
+  await page.until(`document.activeElement.value === 'put a 2'`);
+  await page.press('Enter');
 }
 
 async function typeInTheLastRow() {

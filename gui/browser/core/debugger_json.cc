@@ -12,6 +12,7 @@
 #include "gui/session/figure/book.h"
 #include "gui/session/panel_menu.h"
 #include "gui/session/panel_placement.h"
+#include "gui/session/scenario_panels.h"
 #include "script/console/debugger/step_search.h"
 #include "script/console/show/server_log.h"
 #include "script/language/text/duration.h"
@@ -154,9 +155,18 @@ Json field_json(const scene::FormField& field, bool applies) {
 
 // Describes a form, with the commands for the given "values" or the reason why they are "invalid". With
 // "recall", the values are those that were last given with "remember".
+// "line" is the form of the scenario's line that the user is changing.
+Result<scene::Form> requested_form(const PageSession& session, const std::string& id,
+                                   const scene::Ref& chosen) {
+  if (id != "line") return scene::make_form(id, session.timeline(), chosen);
+  std::optional<scene::Form> of_line = session.scenario_panels().line_form();
+  if (!of_line) return fail(Errc::InvalidState, "no line of the scenario is being changed");
+  return *std::move(of_line);
+}
+
 Json form(PageSession& session, const Json& question) {
   const scene::Ref chosen = ref_of(question.value("chosen", Json()));
-  const auto made = scene::make_form(question.at("id").get<std::string>(), session.world(), chosen);
+  const auto made = requested_form(session, question.at("id").get<std::string>(), chosen);
   if (!made) return {{"error", made.error().detail}};
   const auto values = question.value("recall", false)
                           ? session.form_memory().recall(*made, chosen)

@@ -46,6 +46,7 @@ Json scenario_json(const PageSession& session) {
   return {{"offered", panels.is_offered() && session.world().config().program.empty()},
           {"open", panels.shows_lines()},
           {"working", panels.has_work()},
+          {"has_form", panels.line_in_form() != 0},
           {"hint", panels.prompt_hint()},
           {"featured", panels.shows_map() ? Json::array({gui::kOutcomesPanel}) : Json::array()}};
 }

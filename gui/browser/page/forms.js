@@ -49,7 +49,28 @@ class FormDialog {
       this.run.core.ask('scenario_action', { action: 'scenario form' });
       await this.run.act('stand');
     }
-    const form = await this.ask({ recall: true });
+    await this.present(await this.ask({ recall: true }));
+  }
+
+  /**
+   * Opens the form of the scenario's line that the user is changing.
+   * @param {(action: string) => unknown} apply Gets the one action that ends the change.
+   */
+  async openLine(apply) {
+    this.id = 'line';
+    this.values = {};
+    const form = await this.ask();
+    if (!form) return;
+    this.dialog.returnValue = '';
+    this.dialog.addEventListener('close', () => apply(this.dialog.returnValue || 'scenario cancel'), { once: true });
+    await this.present(form, make('button', { type: 'button', className: 'link', onclick: () => this.dialog.close('scenario text') }, 'Edit as text'));
+  }
+
+  /**
+   * @param {FormAnswer | null} form
+   * @param {...HTMLElement} buttons They precede Cancel.
+   */
+  async present(form, ...buttons) {
     if (!form) return;
     this.values = form.values;
     await Console.typingEnded();
@@ -58,7 +79,7 @@ class FormDialog {
     const cancel = make('button', { type: 'button', onclick: () => this.dialog.close() }, 'Cancel');
     this.dialog.replaceChildren(make('form', { onsubmit: (/** @type {Event} */ event) => this.submit(event) },
       make('h2', { id: 'form-title' }, form.title), make('p', { className: 'label' }, form.summary), ...this.rows.values(),
-      this.preview, make('footer', {}, cancel, this.button)));
+      this.preview, make('footer', {}, ...buttons, cancel, this.button)));
     this.show(form);
     if (!this.dialog.open) this.dialog.showModal();
   }
@@ -93,11 +114,12 @@ class FormDialog {
     if (this.button.disabled) return;
     this.button.disabled = true;
     // The preview may be a keystroke behind.
-    const form = await this.ask({ remember: true });
+    const form = await this.ask({ remember: this.id !== 'line' });
     if (!form) return;
     this.show(form);
     if (form.invalid) return;
-    this.dialog.close();
+    this.dialog.close(`scenario fix 1 ${form.commands.join('\n')}`);
+    if (this.id === 'line') return;
     await this.run.act('attempt', { lines: form.commands });
     this.afterCommand();
   }

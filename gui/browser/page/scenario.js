@@ -49,12 +49,13 @@ class Scenario {
     this.nextMove = this.isApplying && / drag .*over/.test(action) ? action : '';
     if (this.nextMove) return undefined;
     this.isApplying = true;
-    /** @type {{script?: string} | null} */
+    /** @type {{script?: string, has_form: boolean} | null} */
     const answer = await run.wait(run.core.ask('scenario_action', { action }));
     if (answer?.script) await Why.copy(answer.script, 'Copy the scenario');
     await run.act('stand');
     if (/^(scenario why|outcomes (open|subject|ask))/.test(action)) await this.page.host.revealAnswer();
     this.isApplying = false;
+    if (answer?.has_form && !document.querySelector('dialog[open]')) await this.page.toolbar.forms.openLine((last) => this.apply(last));
     if (this.nextMove) await this.apply(this.nextMove);
     return undefined;
   }

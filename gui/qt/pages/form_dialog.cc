@@ -12,10 +12,12 @@
 #include <QPointer>
 #include <QScreen>
 
+#include "base/text.h"
 #include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 namespace {
@@ -40,7 +42,8 @@ FormDialog::FormDialog(Form form, FormValues values, Session* session, const The
       preview_(new WrappedLabel(theme, Face::Mono, Color::Text, this)),
       error_(new WrappedLabel(theme, Face::Label, Color::Bad, this)),
       cancel_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Cancel"), this)),
-      submit_(new Button(theme, Button::Kind::Primary, Icon::None, q(form_.submit), this)) {
+      submit_(new Button(theme, Button::Kind::Primary, Icon::None, q(form_.submit), this)),
+      as_text_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Edit as text"), this)) {
   setAttribute(Qt::WA_DeleteOnClose);
   setWindowTitle(q(form_.title));
   auto* content = new QWidget(scroll_);
@@ -73,6 +76,9 @@ FormDialog::FormDialog(Form form, FormValues values, Session* session, const The
   preview_->setTextInteractionFlags(Qt::TextSelectableByMouse);
   column->addWidget(box);
   auto* buttons = new_row(nullptr, 8);
+  buttons->addWidget(as_text_);
+  as_text_->setObjectName(u"as-text"_s);
+  as_text_->hide();
   buttons->addStretch();
   add_all(buttons, {cancel_, submit_});
   auto* footer = new_column(nullptr, 10, {20, 10, 20, 16});
@@ -87,6 +93,14 @@ FormDialog::FormDialog(Form form, FormValues values, Session* session, const The
   connect(this, &QDialog::finished, parent, [parent] { parent->window()->activateWindow(); });
   refresh();
   if (!rows_.empty()) rows_.front().editor->setFocus(Qt::TabFocusReason);
+}
+
+void FormDialog::set_changes_line() {
+  as_text_->show();
+  connect(as_text_, &QAbstractButton::clicked, this, [this] {
+    accept();
+    session_->scenario_panels().apply(kEditAsTextAction);
+  });
 }
 
 void FormDialog::keyPressEvent(QKeyEvent* event) {
@@ -258,6 +272,11 @@ void FormDialog::fit_screen() {
 void FormDialog::submit() {
   const auto commands = form_commands(form_, values_);
   if (!commands || session_->is_busy()) return;
+  if (!as_text_->isHidden()) {
+    accept();
+    return session_->scenario_panels().apply(std::string(kChangeLineAction) +
+                                             joined(*commands, "\n"));
+  }
   hide();
   const QPointer<FormDialog> alive(this);
   const bool succeeded = session_->Controller::attempt(*commands);

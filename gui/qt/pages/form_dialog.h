@@ -20,6 +20,9 @@ class FormDialog : public QDialog {
   // `values` replace the defaults of their fields.
   FormDialog(Form form, FormValues values, Session* session, const Theme* theme, QWidget* parent);
 
+  // Makes submitting the form replace the scenario's line that is in its form, and offers to edit that as text.
+  void set_changes_line();
+
   const Form& form() const { return form_; }
   const FormValues& values() const { return values_; }
   // The commands that the form will run, one a line, or the reason why it cannot be submitted.
@@ -58,6 +61,7 @@ class FormDialog : public QDialog {
   Label* error_;
   Button* cancel_;
   Button* submit_;
+  Button* as_text_;
 };
 
 }  // namespace orrery::gui

@@ -43,6 +43,8 @@ RunControls::RunControls(const WindowContext& context) : WindowPart(context) {
   make_goals();
   connect_tools();
   connect(session_, &Session::drafted, this, &RunControls::draft);
+  for (const auto signal : {&Session::explanation_changed, &Session::cursor_moved})
+    connect(session_, signal, this, &RunControls::follow_line_in_form, Qt::QueuedConnection);
   connect(pages_, &PageStack::view_changed, this, &RunControls::follow_view);
 }
 
@@ -108,7 +110,7 @@ void RunControls::crash_before_selected() {
 void RunControls::show_form(const QString& id) {
   if (session_->is_busy()) return;
   session_->scenario_panels().apply(kOpenFormAction);
-  auto form = make_form(id.toStdString(), session_->world(), session_->selected());
+  auto form = make_form(id.toStdString(), session_->timeline(), session_->selected());
   if (!form) return notices_->complain(form.error());
   if (form_ != nullptr) form_->close();
   pages_->return_to_shell();
@@ -122,6 +124,29 @@ void RunControls::show_form(const QString& id) {
     form_memory_.remember(dialog->form(), dialog->values());
     pages_->shell().console()->show_answer();
   });
+  show_dialog(dialog);
+}
+
+void RunControls::follow_line_in_form() {
+  constexpr const char* kLineProperty = "line";
+  const std::uint64_t line = session_->scenario_panels().line_in_form();
+  const bool is_open = form_ != nullptr && form_->isVisible();
+  if (session_->is_busy() || line == (is_open ? form_->property(kLineProperty).toULongLong() : 0))
+    return;
+  if (is_open) form_->close();
+  std::optional<Form> form = session_->scenario_panels().line_form();
+  if (!form) return;
+  auto* dialog = new FormDialog(*std::move(form), {}, session_, &appearance_->theme(), window_);
+  dialog->set_changes_line();
+  dialog->setProperty(kLineProperty, static_cast<qulonglong>(line));
+  connect(dialog, &QDialog::rejected, this, [this, line] {
+    ScenarioPanels& panels = session_->scenario_panels();
+    if (panels.line_in_form() == line) panels.apply(kCancelLineAction);
+  });
+  show_dialog(dialog);
+}
+
+void RunControls::show_dialog(QDialog* dialog) {
   form_ = dialog;
   const QWidget* below = pages_->content();
   form_->move(below->mapToGlobal(QPoint((below->width() - form_->width()) / 2, 8)));

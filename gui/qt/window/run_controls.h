@@ -41,6 +41,8 @@ class RunControls : public WindowPart {
   void make_goals();
   void show_speeds();
   void follow_view();
+  void follow_line_in_form();
+  void show_dialog(QDialog* dialog);
 
   std::map<WindowView, StepGranularity> granularities_;  // that the user chose
   QMenu* goals_ = nullptr;

@@ -42,6 +42,18 @@ Result<FormRow> find_form_row(std::string_view id) {
               text("there is no form \"{}\"; the forms are {}", id, joined(known, ", ")));
 }
 
+Result<Form> form_in_context(std::string_view id, const FormContext& context) {
+  const auto row = find_form_row(id);
+  if (!row) return fail(row.error());
+  Form form{.id = std::string(id),
+            .title = row->title,
+            .summary = row->summary,
+            .submit = row->submit,
+            .world = std::make_shared<const sim::World>(context.world)};
+  row->add_fields(context, form);
+  return form;
+}
+
 }  // namespace
 
 std::vector<std::string_view> form_ids() {
@@ -55,15 +67,11 @@ std::span<const RequestMenuEntry> request_menu() {
 }
 
 Result<Form> make_form(std::string_view id, const sim::World& world, const Ref& selected) {
-  const auto row = find_form_row(id);
-  if (!row) return fail(row.error());
-  Form form{.id = std::string(id),
-            .title = row->title,
-            .summary = row->summary,
-            .submit = row->submit,
-            .world = std::make_shared<const sim::World>(world)};
-  row->add_fields({world, selected}, form);
-  return form;
+  return form_in_context(id, {world, selected});
+}
+
+Result<Form> make_form(std::string_view id, const sim::Timeline& run, const Ref& selected) {
+  return form_in_context(id, {run.world(), selected, &run});
 }
 
 bool field_applies(const Form& form, const FormField& field, const FormValues& values) {

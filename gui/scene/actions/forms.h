@@ -14,6 +14,7 @@
 
 #include "base/result.h"
 #include "gui/scene/base/picture.h"
+#include "sim/timeline.h"
 #include "sim/world.h"
 
 namespace orrery::scene {
@@ -72,6 +73,8 @@ std::span<const RequestMenuEntry> request_menu();
 
 // Builds a form with defaults from the world and from the selected member, key or revision. Fails for an unknown id.
 Result<Form> make_form(std::string_view id, const sim::World& world, const Ref& selected = {});
+// The same at a run's cursor. Its later steps and its other branches can rule out a command too.
+Result<Form> make_form(std::string_view id, const sim::Timeline& run, const Ref& selected);
 
 // Whether the field applies with these values. Front ends hide the fields that do not.
 bool field_applies(const Form& form, const FormField& field, const FormValues& values);

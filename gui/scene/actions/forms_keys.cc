@@ -242,9 +242,10 @@ FormLines watch_lines(FormReader& read) {
   return {watch, text("until {}.canceled within 10s", name)};
 }
 
-// The batch limit is fixed once a member has compacted.
-bool may_set_batch_limit(const sim::World& world) {
-  return std::ranges::none_of(sim::all_running(world), [](const server::VolatileState* memory) {
+// The batch limit is a flag of the server. `--batch-limit` sets it for the whole run, as long as nothing has read it.
+bool needs_restart_for_batch_limit(const FormContext& context) {
+  if (context.run != nullptr && script::has_compacted(*context.run)) return true;
+  return std::ranges::any_of(sim::all_running(context.world), [](const auto* memory) {
     return memory->store.compact_revision() > 0;
   });
 }
@@ -257,11 +258,6 @@ std::string why_missed(const sim::World& world, std::int64_t revision, std::int6
   return script::why_point_is_missed(*memory, revision, limit, point);
 }
 
-bool is_reached_in_batches_of_one(const sim::World& world, std::int64_t revision,
-                                  const std::string& point) {
-  return may_set_batch_limit(world) && why_missed(world, revision, 1, point).empty();
-}
-
 // A point that the compaction would miss is offered only if a batch limit of 1 makes it reach that point.
 FormField compaction_point_field(const sim::World& world, std::int64_t revision) {
   FormField out =
@@ -269,7 +265,7 @@ FormField compaction_point_field(const sim::World& world, std::int64_t revision)
   const std::int64_t limit = world.config().settings.compaction.batch;
   for (FormOption& option : std::exchange(out.options, {})) {
     if (!why_missed(world, revision, limit, option.value).empty()) {
-      if (!is_reached_in_batches_of_one(world, revision, option.value)) continue;
+      if (!why_missed(world, revision, 1, option.value).empty()) continue;
       option.label += " (in smaller batches)";
     }
     out.options.push_back(std::move(option));
@@ -289,11 +285,18 @@ void compact_fields(const FormContext& context, Form& form) {
                  {.name = "batch",
                   .label = "Batch size",
                   .kind = FieldKind::Number,
-                  .placeholder = text(
-                      "{}{}", context.world.config().settings.compaction.batch,
-                      may_set_batch_limit(context.world) ? ", or 1 if the crash needs it" : ""),
-                  .hint = "The number of records that a compaction visits per backend transaction. "
-                          "It can be changed only before the first compaction."}};
+                  .placeholder = "as it is, or 1 if the crash needs it",
+                  .hint = text("The number of records that a compaction visits per backend "
+                               "transaction. The cluster's flag is {}.",
+                               context.world.config().settings.compaction.batch)}};
+  if (needs_restart_for_batch_limit(context)) {
+    form.fields.push_back(
+        {.name = "restart",
+         .label = "Restart the member if it needs another batch size",
+         .kind = FieldKind::Toggle,
+         .value = "1",
+         .hint = "The size is a flag of the server, and this run has already compacted with it"});
+  }
   // A partitioned member would never apply the compaction, so being selected does not propose it.
   const std::uint32_t no = context.selected.member;
   const bool is_cut_off =
@@ -306,38 +309,38 @@ void compact_fields(const FormContext& context, Form& form) {
       "point", {""}));
 }
 
-// Returns the batch limit with which the compaction reaches the point; empty = the cluster's own.
-std::string batch_limit_for(FormReader& read, const std::string& point, std::int64_t revision) {
-  const sim::World& world = read.world();
-  std::string typed = read.number("batch", 1);
-  const std::int64_t limit =
-      whole_number<std::int64_t>(typed).value_or(world.config().settings.compaction.batch);
-  const std::string why = why_missed(world, revision, limit, point);
-  const bool needs_other_limit =
-      limit != world.config().settings.compaction.batch ||
-      (!why.empty() && typed.empty() && why_missed(world, revision, 1, point).empty());
-  if (needs_other_limit && !may_set_batch_limit(world)) {
-    read.reject("batch", text("the members have compacted with {} already; in Scenario, add "
-                              "--compaction-batch-limit={} to the line `cluster`",
-                              world.config().settings.compaction.batch, typed.empty() ? 1 : limit));
-    return {};
-  }
-  if (why.empty()) return typed;
-  if (typed.empty() && is_reached_in_batches_of_one(world, revision, point)) return "1";
-  read.reject("point", why);
-  return {};
+// Returns the batch limit with which the compaction reaches the point.
+std::int64_t batch_limit_for(FormReader& read, const std::string& point, std::int64_t revision,
+                             std::int64_t present) {
+  const auto typed = whole_number<std::int64_t>(read.number("batch", 1));
+  const std::string why = why_missed(read.world(), revision, typed.value_or(present), point);
+  if (why.empty()) return typed.value_or(present);
+  if (typed || !why_missed(read.world(), revision, 1, point).empty()) read.reject("point", why);
+  return 1;
 }
 
 FormLines compact_lines(FormReader& read) {
   const std::string revision = read.number("revision", 1);
   const std::string point = read.one("point");
-  const std::string batch =
-      batch_limit_for(read, point, whole_number<std::int64_t>(revision).value_or(0));
-  std::string command = "compact " + revision + optional_flag("batch-limit", batch);
   std::string victim = read.one("member");
   if (victim.empty()) victim = text("n{}", default_member(read.world()));
+  const std::int64_t present =
+      read.world().settings_of(script::member_number(read.world(), victim)).compaction.batch;
+  const std::int64_t limit =
+      batch_limit_for(read, point, whole_number<std::int64_t>(revision).value_or(0), present);
+  FormLines out;
+  std::string command = "compact " + revision;
+  if (!read.has("restart")) {
+    if (limit != present || read.is_on("batch")) command += text(" --batch-limit={}", limit);
+  } else if (limit != present) {
+    if (!read.is_on("restart"))
+      read.reject("batch", text("{} keeps its size of {} until it restarts", victim, present));
+    out = {"stop " + victim, text("restart {} --compaction-batch-limit={}", victim, limit),
+           "settle election"};
+  }
   if (!point.empty()) command += text(" --crash={} --at={}", victim, point);
-  return {request_text(read, command)};
+  out.push_back(request_text(read, command));
+  return out;
 }
 
 constexpr std::array kKeyForms{

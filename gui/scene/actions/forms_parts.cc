@@ -36,13 +36,13 @@ const FormField& FormReader::field(std::string_view name) const {
   return *std::ranges::find(form_.fields, name, &FormField::name);
 }
 
-bool FormReader::applies(std::string_view name) const {
+bool FormReader::has(std::string_view name) const {
   const auto found = std::ranges::find(form_.fields, name, &FormField::name);
   return found != form_.fields.end() && field_applies(form_, *found, values_);
 }
 
 std::string FormReader::raw(std::string_view name) const {
-  if (!applies(name)) return {};
+  if (!has(name)) return {};
   const auto given = values_.find(name);
   return given == values_.end() ? field(name).value : given->second;
 }
@@ -69,7 +69,7 @@ std::string FormReader::number(std::string_view name, std::int64_t least, std::i
 
 std::string FormReader::one(std::string_view name) {
   std::string value = raw(name);
-  if (applies(name)) check_option(name, value);
+  if (has(name)) check_option(name, value);
   return value;
 }
 

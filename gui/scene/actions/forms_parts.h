@@ -32,6 +32,8 @@ class FormReader {
   // requires: the form has this field
   const FormField& field(std::string_view name) const;
 
+  // Whether the form has this field, and it applies.
+  bool has(std::string_view name) const;
   // Empty if the form has no such field or the field does not apply.
   std::string raw(std::string_view name) const;
   bool is_on(std::string_view name) const { return !raw(name).empty(); }
@@ -50,7 +52,6 @@ class FormReader {
   const std::optional<Error>& error() const { return error_; }
 
  private:
-  bool applies(std::string_view name) const;
   void check_option(std::string_view name, std::string_view value);
 
   const Form& form_;
@@ -62,6 +63,7 @@ class FormReader {
 struct FormContext {
   const sim::World& world;
   const Ref& selected;
+  const sim::Timeline* run = nullptr;  // may be null
 
   const server::VolatileState* furthest() const { return sim::find_furthest(world); }
   std::int64_t revision() const {

@@ -119,12 +119,13 @@ void lock_fields(const FormContext& context, Form& form) {
                        {"pause", "Pause a client's process", "As in a long garbage collection"},
                        {"resume", "Resume a paused client"}});
   }
+  FormField ttl = ttl_field("10", "The lock is released this long after its holder stops renewing");
+  ttl.placeholder = ttl.value;
   form.fields = {
       choice_field("operation", "Operation", std::move(operations)),
       only_when({.name = "key", .label = "Lock", .value = "/locks/job"}, "operation", {"acquire"}),
       only_when(locking_client_field(context.world), "operation", {"acquire"}),
-      only_when(ttl_field("10", "The lock is released this long after its holder stops renewing"),
-                "operation", {"acquire"}),
+      only_when(std::move(ttl), "operation", {"acquire"}),
       only_when(choice_field("holder", "Client", std::move(holders)), "operation",
                 {"release", "pause", "resume"}),
       only_when(duration_field("resume", "Resume it"), "operation", {"pause"})};
@@ -137,7 +138,8 @@ FormLines lock_lines(FormReader& read) {
   if (operation != "acquire")
     return {operation + " " + read.one("holder") + duration_suffix(read, "resume")};
   const std::string key = read.required_word("key");
-  return {request_text(read, text("lock {} --ttl={}", key, read.number("ttl", 1, lease::kMaxTtl)))};
+  const std::string ttl = read.number("ttl", 1, lease::kMaxTtl);
+  return {request_text(read, "lock " + key + optional_flag("ttl", ttl))};
 }
 
 // -- members

@@ -39,6 +39,7 @@ struct ScenarioRow {
 struct ScenarioDraft {
   std::size_t at = 0;  // the index of the row that it replaces or precedes
   bool replaces = false;
+  bool is_in_form = false;  // the front end shows the line's form, and the list shows its row
   std::vector<script::PastedLine> lines = {};
 };
 
@@ -59,6 +60,7 @@ struct ScenarioModel {
   bool is_editable = true;
   bool is_mapped = false;  // any row with a result may turn out to differ
   bool can_undo = false;
+  bool is_outdated = false;  // the run has grown, and its new steps are still being read
 };
 
 struct MapMenuEntry {

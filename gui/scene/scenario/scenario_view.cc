@@ -43,11 +43,12 @@ class ScenarioList {
  public:
   ScenarioList(const ScenarioModel& model, const Scene& scene, Canvas& canvas)
       : model_(model), scene_(scene), canvas_(canvas) {
+    const bool is_typed = model.draft && !model.draft->is_in_form;
     for (std::size_t row = 0; row <= model.rows.size(); ++row) {
-      const bool has_draft = model.draft && model.draft->at == row;
+      const bool has_draft = is_typed && model.draft->at == row;
       if (has_draft) add_draft_blocks();
       if (row == model.rows.size() || (has_draft && model.draft->replaces)) continue;
-      if (!model.draft && row == model.tried.value_or(model.selected.value_or(model.current)))
+      if (!is_typed && row == model.tried.value_or(model.selected.value_or(model.current)))
         followed_ = blocks_.size();
       blocks_.push_back({.index = row});
     }
@@ -164,6 +165,7 @@ class ScenarioList {
     if (one.is_ahead) fade_from(flow.picture(), 0);
     add_result(flow, one);
     flow.new_line(5);
+    if (model_.is_outdated) fade_from(flow.picture(), 0);
     const Rect area(0, 0, canvas_.width() - px(kScenarioMargin), flow.height());
     Picture& picture = flow.picture();
     const bool is_selected = model_.selected == index;
@@ -228,7 +230,7 @@ void add_line_tools(TextFlow& flow, const ScenarioModel& model) {
   };
   const bool is_loose = has_loose_selection(model);
   const bool can_rise = is_loose && index > 0 && !model.rows[index - 1].is_cluster;
-  flow.link("Edit", "Edit this line", action(model.is_editable, "scenario edit"));
+  flow.link("Edit", "Edit this line", action(model.is_editable, "scenario change"));
   flow.icon_link(Icon::Plus, "Insert a line below", action(model.is_editable, "scenario below"));
   flow.icon_link(Icon::Up, "Move this line up", action(can_rise, "scenario up"));
   flow.icon_link(Icon::Down, "Move this line down",
@@ -243,6 +245,8 @@ TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const C
   TextFlow flow(scene, canvas, canvas.px(kScenarioMargin),
                 canvas.width() - canvas.px(kScenarioMargin));
   flow.new_line(5);
+  if (model.is_outdated)
+    flow.say("Reading the new steps. These lines are out of date.", Color::Text);
   flow.say(model.notice, model.is_editable ? Color::Bad : Color::Muted);
   flow.new_line();
   add_links_to_changes(flow, model);

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include <QClipboard>
+#include <QDialog>
 #include <QTemporaryDir>
 
 #include "base/text.h"
@@ -89,6 +90,10 @@ class ScenarioJourney : public Journey {
   void edit_line(const std::string& words, const char* tool, const char* typed) {
     choose_line(words);
     press_in("scenario", tool);
+    if (session().scenario_panels().line_in_form() != 0) {
+      window().findChild<QDialog*>()->findChild<QAbstractButton*>(q("as-text"))->click();
+      wait_for_lines();
+    }
     user_.type(q(typed));
     wait_for_lines();
   }

@@ -1,5 +1,6 @@
 // Edits a scenario and uses its map with a mouse and a keyboard, on a laptop's screen.
 #include <QClipboard>
+#include <QDialog>
 #include <QLineEdit>
 #include <gmock/gmock.h>
 
@@ -68,7 +69,11 @@ class ScenarioByHand : public ::testing::Test {
 TEST_F(ScenarioByHand, ChangesMovesPastesAndDeletesLines) {
   click("scenario", "1. cluster 3");
   click("scenario", "Edit this line");
-  user.type(QStringLiteral("cluster 5"));
+  auto* form = user.window().findChild<QDialog*>();
+  ASSERT_NE(form, nullptr);
+  EXPECT_EQ(form->windowTitle().toStdString(), "Line 1: New cluster");
+  form->findChild<QLineEdit*>(QStringLiteral("size"))->setText(QStringLiteral("5"));
+  QTest::keyClick(form, Qt::Key_Return);
   wait();
   EXPECT_EQ(user.world().member_count(), 5U);
   drag(place_of("scenario", "5. get a"), place_of("scenario", "3. put a 1"));
@@ -153,7 +158,9 @@ TEST_F(ScenarioByHand, IsEditedByKeysAlone) {
   user.press(Qt::Key_Up, Qt::ControlModifier | Qt::ShiftModifier);
   user.press(Qt::Key_Up, Qt::ControlModifier);
   user.press(Qt::Key_F2);
-  user.type(QStringLiteral("put a 2"));
+  wait();
+  user.press(Qt::Key_Tab);  // from the key to the value
+  user.type(QStringLiteral("2"));
   user.press(Qt::Key_F2, Qt::ShiftModifier);
   user.type(QStringLiteral("del b"));
   const std::string edited = "cluster 3\nsettle\nput a 2\ndel b\nget a\nrun 3s\n";

@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "gui/scene/actions/line_forms.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/parser.h"
 
@@ -238,7 +239,6 @@ TEST_F(Forms, MembersAreAddedPromotedMadeLeaderAndRemovedByName) {
   run("expect n4.voters == [n1, n3, n4]");
 }
 
-// The batch limit can be chosen only for the first compaction of a run.
 TEST_F(Forms, TheCompactFormOffersOnlyReachableCrashPoints) {
   for (const int puts : {0, 1, 3}) {
     for (const bool has_compacted : {false, true}) {
@@ -253,7 +253,7 @@ TEST_F(Forms, TheCompactFormOffersOnlyReachableCrashPoints) {
         return std::ranges::count(points, name, &FormOption::value) == 1;
       };
       EXPECT_TRUE(offers("compactBeforeSetFinishedCompact"));
-      EXPECT_EQ(offers("compactAfterCommitBatch"), puts > 0 && !has_compacted);
+      EXPECT_EQ(offers("compactAfterCommitBatch"), puts > 0 || has_compacted);
       EXPECT_EQ(offers("compactAfterSetFinishedCompact"), puts > 1 || has_compacted);
       for (const FormOption& point : points) {
         set_up();
@@ -263,6 +263,56 @@ TEST_F(Forms, TheCompactFormOffersOnlyReachableCrashPoints) {
       }
     }
   }
+}
+
+TEST_F(Forms, ALaterCompactionGetsAnotherBatchSizeByARestartOfItsMember) {
+  run("repeat 5 put a %");
+  submit("compact");
+  run("repeat 9 put a %");
+  FormValues values{{"batch", "4"}, {"member", "n1"}, {"point", "compactAfterCommitBatch"}};
+  submit("compact", values);
+  EXPECT_FALSE(world().member(1).up());
+  EXPECT_EQ(world().settings_of(1).compaction.batch, 4);
+  submit("restart");
+  run("settle election");
+  run("repeat 9 put a %");
+  EXPECT_EQ(commands("compact", values).value().size(), 1U) << "n1 has that size by now";
+  values.insert({"restart", ""});
+  values["batch"] = "2";
+  EXPECT_EQ(error("compact", values), "Batch size: n1 keeps its size of 4 until it restarts");
+}
+
+TEST_F(Forms, ALineOpensInTheFormThatWritesIt) {
+  run("lease grant 60");
+  run("repeat 5 put a %");
+  run("crash n2");
+  const std::map<std::string, std::vector<std::string>> lines{
+      {"cluster", {"cluster 3", "cluster 5 --seed 7 --bug 19179 --snapshot-count=5"}},
+      {"put", {"put a \"1 2\"", "as c7: put a 1 --lease=L1 --via leader &", "repeat 3 put k% v"}},
+      {"get", {"get a", "get a m --rev=2 --consistency=s", "get a --prefix"}},
+      {"delete", {"del a", "del a --prefix &"}},
+      {"txn", {R"(txn if mod("a") > "2" then put b 1 else get a)"}},
+      {"watch", {"watch a --rev=2", "watch a --prefix --slow --small-buffers"}},
+      {"compact",
+       {"compact 3", "compact 6 --batch-limit=2 --via n1 --crash=n1 --at=compactAfterCommitBatch"}},
+      {"lease", {"lease grant 5", "lease revoke L1", "lease keep-alive L1 --once"}},
+      {"lock", {"lock a", "as c2: lock a --ttl=5"}},
+      {"members", {"move-leader n1"}},
+      {"maintenance", {"defrag"}},
+      {"workload", {"workload --keys=20 --watchers=3"}},
+      {"crash",
+       {"crash n1", "crash leader keep all for 4s", "crash n1 keep torn 1",
+        "crash n1 at raftBeforeSave --arm"}},
+      {"restart", {"restart n2", "restart n2 --snapshot-count=5 --force-new-cluster"}},
+      {"partition", {"partition leader for 2s", "partition --one-way n1 | n2 n3 --silent"}},
+      // No field holds these.
+      {"", {"put a 1 --prev-kv", "watch a --name mine", "repeat 2 get a", "run 1s", "# put a 1"}}};
+  for (const auto& [id, all] : lines) {
+    for (const std::string& line : all)
+      EXPECT_EQ(form_of_line(line, world()).value_or(Form()).id, id) << line;
+  }
+  EXPECT_EQ(form_commands(*form_of_line("crash leader for 4s", world()), {{"keep", "all"}}).value(),
+            CommandLines{"crash leader keep all for 4s"});
 }
 
 TEST_F(Forms, TheCompactFormDoesNotProposeAPartitionedMember) {

@@ -98,9 +98,11 @@ TEST_F(WorkInViews, ASlowReaderFillsItsBuffersAndThenMissesACompaction) {
           "w1's channel has 4 of its 4 slots in use. So the response does not fit.");
   EXPECT_THAT(headline().text, ::testing::HasSubstr("watcher w1 moves from synced to victims"));
   EXPECT_TRUE(scene::shows(picture("watchers"), "|channel 4/4, full|"));
+  EXPECT_TRUE(scene::shows(picture("watchers"), "|client not reading|"));
   on_.type("run 10ms|repeat 3 put k late%|compact 16|resume w1");
   step_to(Size::InWatchers, "but the history begins at 16. So it is canceled.");
   EXPECT_TRUE(scene::shows(picture("watchers"), "|compacted below 16|"));
+  EXPECT_TRUE(scene::shows(picture("watchers"), "|so it is canceled|"));
 }
 
 TEST_F(WorkInViews, ACompactionSaysWhyItKeepsOrDropsEachRecord) {
@@ -109,6 +111,7 @@ TEST_F(WorkInViews, ACompactionSaysWhyItKeepsOrDropsEachRecord) {
   for (const char* words : {"dropped: replaced at 4", "dropped: deleted at 5",
                             "dropped: deleted before 6", "kept: still the value at 6"})
     EXPECT_TRUE(scene::names(picture("revisions"), words));
+  EXPECT_FALSE(scene::shows(picture("revisions"), ", kept|")) << "the note says so already";
 }
 
 TEST_F(WorkInViews, AClickOnABatchCrashesThereWhetherItIsToComeOrPast) {
@@ -129,6 +132,48 @@ TEST_F(WorkInViews, AFormActsWhereThePromptDoes) {
   ASSERT_LT(on_.position(), end);
   on_.scenario_panels().apply(kOpenFormAction);
   EXPECT_EQ(on_.position(), end);
+}
+
+TEST_F(WorkInViews, ChangingALineOpensItsFormOrElseItsText) {
+  on_.type("put a 1|run 1s|get a");
+  ScenarioPanels& panels = on_.scenario_panels();
+  panels.apply("scenario open");
+  while (panels.has_work()) panels.advance();
+  const std::size_t count = panels.lines_model().rows.size();
+  panels.apply(text("scenario change {}", count - 1));
+  EXPECT_FALSE(panels.line_form());
+  EXPECT_TRUE(panels.lines_model().draft);
+  panels.apply(text("scenario change {}", count - 2));
+  const auto lines = scene::form_commands(panels.line_form().value(), {{"value", "2"}});
+  panels.apply(std::string(kChangeLineAction) + lines.value().front());
+  EXPECT_EQ(panels.line_in_form(), 0U);
+  EXPECT_EQ(panels.lines_model().rows.size(), count);
+  EXPECT_EQ(panels.lines_model().rows.back().result, "a = 2");
+}
+
+TEST_F(WorkInViews, BeforeACompactionThatHasRunTheFormStillTakesAnotherBatchSize) {
+  on_.type("repeat 9 put a %|mark before|compact 10|run 100ms|jump before");
+  const auto lines = scene::form_commands(*scene::make_form("compact", on_.timeline(), {}),
+                                          {{"point", "compactAfterCommitBatch"}});
+  EXPECT_TRUE(on_.attempt(lines.value())) << on_.error_message();
+}
+
+TEST_F(WorkInViews, ScenarioSaysThatItsRowsAreOldWhileItReadsALongLine) {
+  ScenarioPanels& panels = on_.scenario_panels();
+  panels.apply("scenario open");
+  on_.type("repeat 100 put a %");
+  panels.advance();
+  ASSERT_TRUE(panels.has_work());
+  EXPECT_TRUE(panels.lines_model().is_outdated);
+  while (panels.has_work()) panels.advance();
+  EXPECT_FALSE(panels.lines_model().is_outdated);
+}
+
+TEST_F(WorkInViews, TheTimelineShortensAKeyByWholeSegments) {
+  on_.type("put /registry/pods/default/web-12 Running");
+  headline();
+  EXPECT_TRUE(
+      scene::names(draw_timeline(on_, panel_scene(on_, "timeline", {900, 70})), "put .../web-12"));
 }
 
 TEST_F(WorkInViews, ThePartitionFormOffersTheSilentKind) {

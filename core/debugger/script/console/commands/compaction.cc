@@ -18,17 +18,6 @@ constexpr std::string_view kDefaultCrashPoint = "compactBeforeSetFinishedCompact
 
 constexpr std::array<std::string_view, 3> kSimulatorFlags{"--batch-limit", "--crash", "--at"};
 
-bool has_compacted(const sim::Timeline& timeline) {
-  for (const sim::Branch& branch : timeline.branches()) {
-    for (std::size_t index = 0; index < branch.actions.size(); ++index) {
-      const sim::Action action = branch.actions[index];
-      const auto* run = get_if<sim::RunLane>(&action);
-      if (run != nullptr && run->lane.kind == server::LaneKind::Compact) return true;
-    }
-  }
-  return false;
-}
-
 // As in etcd, the limit is a flag of the server. Nothing reads it before the first compaction, so until then the same
 // actions give the same run under any limit.
 Result<void> set_batch_limit(Interpreter& on, std::int64_t limit) {
@@ -37,7 +26,7 @@ Result<void> set_batch_limit(Interpreter& on, std::int64_t limit) {
   if (has_compacted(on.timeline())) {
     return fail(Errc::InvalidState,
                 text("this run has already compacted with a batch limit of {}; to use a different "
-                     "limit, start a new cluster with --compaction-batch-limit={}",
+                     "limit, stop a member and restart it with --compaction-batch-limit={}",
                      config.settings.compaction.batch, limit));
   }
   config.settings.compaction.batch = limit;
@@ -130,6 +119,17 @@ constexpr std::array kCompactionCommands{
 };
 
 }  // namespace
+
+bool has_compacted(const sim::Timeline& timeline) {
+  for (const sim::Branch& branch : timeline.branches()) {
+    for (std::size_t index = 0; index < branch.actions.size(); ++index) {
+      const sim::Action action = branch.actions[index];
+      const auto* run = get_if<sim::RunLane>(&action);
+      if (run != nullptr && run->lane.kind == server::LaneKind::Compact) return true;
+    }
+  }
+  return false;
+}
 
 std::string why_point_is_missed(const server::VolatileState& memory, std::int64_t revision,
                                 std::int64_t limit, std::string_view point) {

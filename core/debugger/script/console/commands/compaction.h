@@ -7,8 +7,12 @@
 #include <string_view>
 
 #include "server/member.h"
+#include "sim/timeline.h"
 
 namespace orrery::script {
+
+// Whether a member has compacted on any branch. From then on, only a restart changes a member's batch limit.
+bool has_compacted(const sim::Timeline& timeline);
 
 // Says why a compaction up to `revision`, in batches of `limit` records, would never reach the crash point named
 // `point`. Returns an empty string if it would. `memory` is the state of the running member, and is not changed.

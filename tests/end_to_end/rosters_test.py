@@ -1,6 +1,8 @@
 """Grades classes with rosters, and checks who is credited in the exports."""
 
 import csv
+import json
+import re
 
 import pytest
 
@@ -113,3 +115,18 @@ def test_a_participant_whose_name_moodle_hides_is_credited(export):
 
 def test_two_spellings_of_one_address_are_one_student(export):
     assert export("moodle", "", ("one.record", "a@example.org"), ("two.record", "A@example.org")) == []
+
+
+def test_only_a_class_folder_converts_a_function_of_an_earlier_form(orrery, labs, tmp_path):
+    solution = (labs.parent / "tests/tools/course/function_grader/earlier_forms/save_index.cc.txt").read_text()
+    starter = solution[: solution.index("  if (")] + "  return entry.changed_keys > 0;\n}\n}\n"
+    for seat, code in enumerate([solution, starter], 1):
+        (tmp_path / f"class/seats/0{seat}").mkdir(parents=True)
+        (tmp_path / f"class/seats/0{seat}/save_index.cc").write_text(code)
+    students = [{"seat": seat, "key": name * 8, "name": name} for seat, name in enumerate(["Anna", "Bert"], 1)]
+    (tmp_path / "class/class.json").write_text(json.dumps({"students": students}))
+    table = orrery("grade", 18, "--class", "class", "--count", "code", "--html", "report.html")
+    assert re.search(r"Anna .*\b(\d+) of \1\b", table)
+    assert "The starter code is unchanged" in (tmp_path / "report.html").read_text()
+    (tmp_path / "save_index.cc").write_text(solution)
+    assert "current starter code" in orrery("grade", 18, "save_index.cc", status=2, with_errors=True)

@@ -326,8 +326,8 @@ TEST(LabProgram, AFileOfAnyNameAndEncodingIsGradedAndItsFailureOpensWithoutEarli
   const std::string file = home.folder() + "/Save Index (1).CPP.txt";
   ASSERT_TRUE(platform::write_file(
       file,
-      "#include \"server/lanes/apply/save_index.h\"\r\nnamespace orrery::server {\r\n"
-      "bool must_save_index(const EndingEntry& entry, const switches::BugSet&) {  // \xd5\xc5\r\n"
+      "#include \"server/consistent_index.h\"\r\nnamespace orrery::server {\r\n"
+      "bool must_save_index(const EndingEntry& entry) {  // \xd5\xc5\r\n"
       "  return entry.request != nullptr;\r\n}\r\n}\r\n"));
 
   const ProcessResult result =

@@ -5,6 +5,10 @@
 
 #include "base/text.h"
 #include "cli/print.h"
+#include "course/function_grader/earlier_form.h"
+#include "course/function_grader/exercise_source.h"
+#include "course/function_grader/submission.h"
+#include "course/function_grader/unmodified_starter.h"
 #include "course/gradebook/gradebook.h"
 #include "course/gradebook/roster.h"
 #include "course/gradebook/test_reports.h"
@@ -46,6 +50,20 @@ bool is_classroom_folder(const std::string& folder) {
           platform::file_exists(folder + "/class.lock"));
 }
 
+// Starter code that a student left as it was must earn nothing today either.
+std::string converted_function(const course::SubmittedFile& file,
+                               const std::vector<course::Lab>& labs) {
+  namespace grader = course::function_grader;
+  if (!grader::is_earlier_starter(file.bytes)) return grader::in_todays_form(file.bytes);
+  const grader::Task* task = grader::task_of_source(file.path, file.bytes);
+  if (task == nullptr) return file.bytes;
+  for (const course::Lab& lab : labs) {
+    if (const auto given = platform::read_file(grader::given_file(lab.folder, *task)))
+      return *given;
+  }
+  return file.bytes;
+}
+
 // The server's own code selects each student's work, so that the grades equal those on the teacher's page.
 Result<course::Download> classroom_download(const std::string& folder,
                                             const std::vector<course::Lab>& labs,
@@ -70,7 +88,12 @@ Result<course::Download> classroom_download(const std::string& folder,
   if (exporter->wait() != 0)
     return fail(Errc::Io, folder + ": cannot read this classroom's folder");
   auto download = course::read_download(submissions->folder(), expected);
-  if (download) download->scratch.emplace_back(submissions);
+  if (!download) return download;
+  download->scratch.emplace_back(submissions);
+  for (course::StudentSubmission& student : download->students) {
+    for (course::SubmittedFile& file : student.functions)
+      file.bytes = converted_function(file, labs);
+  }
   return download;
 }
 

@@ -57,7 +57,6 @@ void add_headers(std::vector<std::string>& to) {
   for (const std::string_view root : kIncludeRoots) {
     to.push_back(text("-I{}/{}", platform::share_folder(), root));
   }
-  to.insert(to.end(), {"-include", "course/function_grader/earlier_names.h"});
 }
 
 void add_archives(const std::string& folder, std::vector<std::string>& to) {
@@ -304,8 +303,13 @@ std::unexpected<Error> compile_failure(const Sources& sources, const Toolchain& 
   }
   const std::string foreign = foreign_file_in_report(report, copy, tools);
   if (!foreign.empty()) return refusal_of_include(sources, foreign);
+  constexpr std::string_view kEarlierForm =
+      "\nThe file seems to be from the starter code of Orrery 0.4.4 or earlier. Copy your code "
+      "into "
+      "the lab's current starter code, and leave out `guards`, `rules` and `bugs`.";
   return fail(Errc::InvalidArgument,
-              text("{}:{}", sources.file, first_error(report, sources.name, source)));
+              text("{}:{}{}", sources.file, first_error(report, sources.name, source),
+                   has_earlier_form(source) ? kEarlierForm : ""));
 }
 
 }  // namespace
@@ -350,14 +354,13 @@ std::string linked_copy(const std::string& name, std::string_view source, bool h
   for (const char c : source) {
     if (c != '\0') literal += text("\\{:03o}", static_cast<unsigned char>(c));
   }
-  const std::string adapted = in_todays_form(source);
   const code_outline::Outline outline =
-      has_probes ? code_outline::outline_of(name, adapted) : code_outline::Outline();
+      has_probes ? code_outline::outline_of(name, source) : code_outline::Outline();
   return text(
       "namespace orrery::debugger {{ bool link_student_file(const char*, const char*, bool); }}\n"
       "static const bool orrery_is_linked = orrery::debugger::link_student_file(\"{}\", \"{}\", "
       "{});\n{}",
-      name, literal, has_probes, code_outline::probed_copy(name, adapted, outline));
+      name, literal, has_probes, code_outline::probed_copy(name, source, outline));
 }
 
 Result<void> compile_for_page(const Sources& sources) {
@@ -393,8 +396,7 @@ Result<void> compile(const Sources& sources, const std::string& source) {
   const std::string start =
       text("{}{}{}", kMain, kStudentsCode, sources.is_sanitized ? kSanitizerSettings : "");
   if (const auto written = platform::write_file(main, start); !written) return written;
-  if (const auto written = platform::write_file(copy, in_todays_form(source)); !written)
-    return written;
+  if (const auto written = platform::write_file(copy, source); !written) return written;
   const auto done = platform::run_limited(command_for(sources, *tools, main, copy, includes),
                                           kCompiling, sandbox_paths_of(sources, tools->folders()));
   if (!done) {

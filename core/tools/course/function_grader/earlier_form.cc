@@ -106,7 +106,10 @@ std::string in_todays_form(std::string_view source) {
          at += header.is.size())
       out.replace(at, header.was.size(), header.is);
   }
-  return out;
+  if (out == source || !(out.contains("EarlierParameter") || out.contains("Guards"))) return out;
+  // Every starter file began with a comment, which can share its line, so that no line moves.
+  const char* separator = out.starts_with("//") ? "  " : "\n";
+  return std::string("#include \"course/function_grader/earlier_names.h\"") + separator + out;
 }
 
 }  // namespace orrery::course::function_grader

@@ -1,5 +1,5 @@
-// What a student's file may use because the starter code of Orrery 0.4.4 and before did. The compiler reads this header
-// before every exercise. earlier_form.h has the rest of the adapter.
+// What a stored file may use because the starter code of Orrery 0.4.4 and before did. Only the files that
+// earlier_form.h has converted include it.
 #pragma once
 
 #include <initializer_list>

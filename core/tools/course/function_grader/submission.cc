@@ -115,8 +115,7 @@ Result<Executable> Executable::make(const Task& task, const std::string& file,
   const auto given = platform::read_file(options.given);
   const std::string code = source_text(source);
   const std::uint32_t edition = options.edition == 0 ? UINT32_MAX : options.edition;
-  if (is_earlier_starter(code) || (given && is_untouched(code, source_text(*given))))
-    return Executable(task, "", edition);
+  if (given && is_untouched(code, source_text(*given))) return Executable(task, "", edition);
   const std::string path = folder + "/judge";
   const auto done =
       compile({.file = file,

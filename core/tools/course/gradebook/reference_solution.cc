@@ -114,7 +114,6 @@ CodeOrigin origin_of_function(const Lab& lab, const std::string& name, const Sub
                            file.path)};
   }
   if (function_grader::is_untouched(file.bytes, starter)) return {};
-  if (function_grader::is_earlier_starter(file.bytes)) return {};
   return {.fingerprint = fingerprint_of(lines)};
 }
 

@@ -1,7 +1,6 @@
 #include "course/function_grader/bridge/line_recorder.h"
 
 #include "course/function_grader/bridge/recording_wire.h"
-#include "course/function_grader/earlier_form.h"
 #include "course/function_grader/submission.h"
 #include "debugger/code_outline/probed_copy.h"
 
@@ -18,14 +17,13 @@ probes::Recording without_lines(std::string_view reason) {
 
 LineRecorder::LineRecorder(const Task& task, const std::string& source, const std::string& build)
     : file_(task.file()), line_count_(lines_in(source).size()) {
-  const std::string adapted = in_todays_form(source);
-  const code_outline::Outline outline = code_outline::outline_of(file_, adapted);
+  const code_outline::Outline outline = code_outline::outline_of(file_, source);
   for (const code_outline::FunctionOutline& one : outline.functions) {
     if (one.obstacle.empty()) continue;
     notice_ += text("{}{} cannot be stepped through, because {}.", notice_.empty() ? "" : " ",
                     one.name, one.obstacle);
   }
-  const std::string copy = code_outline::probed_copy(file_, adapted, outline);
+  const std::string copy = code_outline::probed_copy(file_, source, outline);
   const auto checker = Executable::make(task, file_, copy, folder_.folder(), {.build = build});
   platform::Coprocess::Limits limits = CheckerProcess::kLimits;
   limits.line *= 4;

@@ -9,6 +9,7 @@
 #include "course/function_grader/bridge/bridge.h"
 #include "course/function_grader/bridge/checker_process.h"
 #include "course/function_grader/bridge/line_recorder.h"
+#include "course/function_grader/earlier_form.h"
 #include "course/function_grader/exercise_source.h"
 #include "course/function_grader/submission.h"
 #include "debugger/code_outline/outline.h"
@@ -229,7 +230,7 @@ Result<sim::SharedFunction> build_function_in(const std::string& build, const st
 }
 
 Result<sim::SharedFunction> build_function(const std::string& path, const std::string& source) {
-  return build_function_in("", path, source);
+  return build_function_in("", path, in_todays_form(source));
 }
 
 }  // namespace orrery::course::function_grader

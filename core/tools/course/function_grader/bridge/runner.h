@@ -14,7 +14,7 @@ namespace orrery::course::function_grader {
 // Errors: as Executable::make; Unsupported, if this platform's linker cannot redirect calls.
 Result<sim::SharedFunction> build_function_in(const std::string& build, const std::string& path,
                                               const std::string& source);
-// The same with this program's own build, for Capabilities.
+// The same for the source in a saved run, which may have an earlier form, with this program's own build.
 Result<sim::SharedFunction> build_function(const std::string& path, const std::string& source);
 // The same for a checker program that exists already, and must outlive the function. Its calls have no lines.
 Result<sim::SharedFunction> function_of_checker(const std::string& checker, const std::string& path,

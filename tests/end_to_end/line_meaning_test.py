@@ -115,3 +115,28 @@ def test_an_old_record_keeps_its_points_in_a_lab_whose_lines_mean_something_else
     (tmp_path / "mine/scenario.crank").write_text("\n".join([*part, "# Part 2", *part]))
     (tmp_path / "old.record").write_text("# Lab: mine\n\n# Part 1\n# Worlds:\n# Release: 0.4.5\nput k 2\n")
     assert "Part 1: 1 of 1" in orrery("grade", "mine", "old.record", status=1)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "etcdctl put a 1 --user=root --password=pw",
+        "etcdctl --password pw --user root put a 1",
+        "etcdctl --debug --cacert ca.crt --dial-timeout=2s -d example.org put a 1 --user root:pw",
+    ],
+)
+def test_etcdctl_takes_its_connection_flags(play, line):
+    play(*LOGIN, line, 'expect leader.value("a") == "1"')
+
+
+def test_a_password_without_a_user_is_an_error_in_a_script(orrery, tmp_path):
+    (tmp_path / "lines.crank").write_text("etcdctl get a --password=pw\n")
+    assert "1:26: --password needs --user" in orrery("play", "lines.crank", status=2, with_errors=True)
+
+
+@pytest.mark.parametrize("version", ["v3.4", "v3.6"])
+def test_a_separate_password_is_kept_like_a_joined_one(orrery, tmp_path, version):
+    login = [f"cluster 1 --as {version}", *(line.replace(":pw", ":s3cret") for line in LOGIN)]
+    (tmp_path / "lines.crank").write_text("\n".join([*login, "etcdctl put a 1 --user root --password s3cret", "save r.orrery\n"]))
+    assert "s3cret" not in orrery("export", "lines.crank", "jsonl", "--trust")
+    assert version == "v3.4" or "s3cret" not in (tmp_path / "r.orrery").read_text()

@@ -9,6 +9,7 @@
 #include "base/strings/ascii.h"
 #include "base/text.h"
 #include "script/console/shell/restore_flags.h"
+#include "script/console/syntax/as_etcdctl.h"
 #include "script/console/syntax/command.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
@@ -32,24 +33,13 @@ bool runs_others(std::string_view word) {
   return word == "sudo" || word == "docker" || word == "kubectl";
 }
 
-// etcdctl's flags that are about connections.
-struct LeftOut {
-  std::string_view name;
-  bool has_value;
-};
-constexpr std::array<LeftOut, 13> kLeftOut{{{"--cert", true},
-                                            {"--cacert", true},
-                                            {"--key", true},
-                                            {"--insecure-skip-tls-verify", false},
-                                            {"--insecure-transport", false},
-                                            {"--insecure-discovery", false},
-                                            {"--discovery-srv", true},
-                                            {"-d", true},
-                                            {"--discovery-srv-name", true},
-                                            {"--dial-timeout", true},
-                                            {"--keepalive-time", true},
-                                            {"--keepalive-timeout", true},
-                                            {"--debug", false}}};
+// `name` has its dashes. Null if it is none.
+const FlagRow* find_connection_flag(std::string_view name) {
+  const auto found = std::ranges::find_if(connection_flags(), [&](const FlagRow& one) {
+    return name == text("--{}", one.name) || name == std::string{'-', one.letter};
+  });
+  return found == connection_flags().end() ? nullptr : &*found;
+}
 
 // Flags of later etcdctl releases that have no counterpart here, and the commands that take them (empty = all).
 struct UnsupportedFlag {
@@ -152,13 +142,15 @@ class EtcdctlLine {
 
   void take_flag(const std::vector<Written>& argv, std::size_t& at) {
     const std::string_view name = argv[at].name();
-    const auto left_out = std::ranges::find(kLeftOut, name, &LeftOut::name);
     given_flags_.insert(std::string(name));
     if (name == "--") is_over_ = true;
     if (name == "--help" || name == "-h") {
       wants_help_ = true;
-    } else if (left_out != kLeftOut.end()) {
-      if (left_out->has_value) (void)value_of(argv, at);
+    } else if (name == "--password") {
+      password_ = value_of(argv, at);
+      is_changed_ = true;
+    } else if (const FlagRow* left_out = find_connection_flag(name)) {
+      if (!left_out->is_switch()) (void)value_of(argv, at);
       is_changed_ = true;
     } else if (is_restore_ && is_restore_flag(name)) {
       restore_flags_[std::string(name)] = value_of(argv, at);
@@ -168,9 +160,6 @@ class EtcdctlLine {
       is_changed_ = true;
     } else if (name == "--command-timeout") {
       timeout_ = value_of(argv, at);
-      is_changed_ = true;
-    } else if (name == "--password") {
-      password_ = value_of(argv, at);
       is_changed_ = true;
     } else if (name == "--user") {
       const std::string raw = argv[at].raw;

@@ -1,10 +1,42 @@
 #include "script/console/syntax/as_etcdctl.h"
 
+#include <array>
+
+#include "base/text.h"
 #include "compat/legacy/legacy_model.h"
-#include "script/console/syntax/command_table.h"
 #include "script/console/syntax/earlier_meaning.h"
 
 namespace orrery::script {
+
+std::span<const FlagRow> connection_flags() {
+  static constexpr std::array kFlags{
+      FlagRow{"password", '\0', "VALUE", "", ""},
+      FlagRow{"cert", '\0', "VALUE", "", ""},
+      FlagRow{"cacert", '\0', "VALUE", "", ""},
+      FlagRow{"key", '\0', "VALUE", "", ""},
+      FlagRow{"insecure-skip-tls-verify", '\0', "", "", ""},
+      FlagRow{"insecure-transport", '\0', "", "", ""},
+      FlagRow{"insecure-discovery", '\0', "", "", ""},
+      FlagRow{"discovery-srv", 'd', "VALUE", "", ""},
+      FlagRow{"discovery-srv-name", '\0', "VALUE", "", ""},
+      FlagRow{"dial-timeout", '\0', "VALUE", "", ""},
+      FlagRow{"keepalive-time", '\0', "VALUE", "", ""},
+      FlagRow{"keepalive-timeout", '\0', "VALUE", "", ""},
+      FlagRow{"debug", '\0', "", "", ""},
+  };
+  return kFlags;
+}
+
+Result<void> take_connection_flags(Arguments& arguments) {
+  if (const Capture* password = arguments.find("--password")) {
+    // Passwords are found by their --user, so this one would stay readable in a saved or shared run.
+    if (!arguments.has("--user")) return fail_at(password->place, "--password needs --user=NAME");
+    const std::string user = arguments.text("--user");
+    if (!user.contains(':')) arguments.set("--user", text("{}:{}", user, password->text));
+  }
+  for (const FlagRow& flag : connection_flags()) arguments.leave_out(text("--{}", flag.name));
+  return {};
+}
 
 bool differs_as_etcdctl(const CommandRow& row, const Arguments& arguments) {
   const std::string_view name = row.name;

@@ -4,14 +4,21 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string_view>
 
-#include "script/console/syntax/command.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::script {
 
 // The argument that a marked command has. It cannot be typed as a flag.
 inline constexpr std::string_view kAsEtcdctl = "--etcdctl";
+
+// etcdctl's flags for making a connection, which `help` does not list. Only a line that names etcdctl takes them.
+std::span<const FlagRow> connection_flags();
+// Joins --password to --user, and drops the other connection flags, since the cluster is in this process.
+// Errors: a password without a user.
+Result<void> take_connection_flags(Arguments& arguments);
 
 // Whether the mark changes anything for this command. Only such a command, or a transaction, is marked.
 bool differs_as_etcdctl(const CommandRow& row, const Arguments& arguments);

@@ -108,12 +108,18 @@ Matcher::Matcher(Scanner& scanner, const CommandRow& row)
 std::vector<std::string> Matcher::flag_names() const {
   std::vector<std::string> out;
   out.reserve(flags_.size());
-  for (const FlagRow& one : flags_) out.push_back("--" + std::string(one.name));
+  for (const FlagRow& one : flags_) {
+    if (!one.help.empty()) out.push_back("--" + std::string(one.name));
+  }
   return out;
 }
 
 void Matcher::capture(std::string name, std::string text, TextPlace place, Expression expression) {
   captures_.push_back({std::move(name), std::move(text), std::move(place), std::move(expression)});
+}
+
+void Matcher::allow(std::span<const FlagRow> flags) {
+  flags_.insert(flags_.end(), flags.begin(), flags.end());
 }
 
 Result<std::vector<Capture>> Matcher::match() {

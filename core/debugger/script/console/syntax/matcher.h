@@ -28,6 +28,9 @@ class Matcher {
   // requires: the scanner is positioned after the command's name and outlives the matcher
   Matcher(Scanner& scanner, const CommandRow& row);
 
+  // Also accepts these flags. Errors do not list those that have no help.
+  void allow(std::span<const FlagRow> flags);
+
   // Returns the arguments of the whole line, or an error at the first word that does not match.
   Result<std::vector<Capture>> match();
 

@@ -99,7 +99,8 @@ bool is_switch(std::string_view word) {
       return is_named && row.is_switch();
     });
   };
-  return has(client_flags()) || std::ranges::any_of(command_table(), [&](const CommandRow& row) {
+  return has(client_flags()) || has(connection_flags()) ||
+         std::ranges::any_of(command_table(), [&](const CommandRow& row) {
            return row.group == Group::Client && has(row.flags);
          });
 }
@@ -158,7 +159,10 @@ Result<Command> parse_as_written(const SourceLine& line, const std::vector<Sourc
   Scanner scanner(own);
   const auto head = parse_head(scanner);
   if (!head) return fail(head.error());
-  auto captures = Matcher(scanner, *head->row).match();
+  Matcher matcher(scanner, *head->row);
+  const bool connects = head->row->is_call && names_etcdctl(line);
+  if (connects) matcher.allow(connection_flags());
+  auto captures = matcher.match();
   if (!captures) return fail(captures.error());
   if (!head->client.empty()) {
     captures->insert(
@@ -166,6 +170,8 @@ Result<Command> parse_as_written(const SourceLine& line, const std::vector<Sourc
         Capture{.name = "--client", .text = head->client, .place = head->place, .expression = {}});
   }
   Arguments arguments(head->place, std::move(*captures), block);
+  if (const auto taken = connects ? take_connection_flags(arguments) : Result<void>(); !taken)
+    return fail(taken.error());
   if (names_etcdctl(line)) {
     mark_as_etcdctl(*head->row, arguments);
     // etcdctl gives a transaction no deadline. One that is typed without the prefix keeps its 5 s, even at the prompt.

@@ -38,6 +38,8 @@ def test_a_value_that_looks_like_a_command_is_named_and_does_not_run(console, en
     [
         ("$ etcdctl get job\njob\nfirst line\ndel a", "may be output"),
         ("$ etcdctl get job\njob\n$ etcdctl del a", "may be output"),
+        ("$ etcdctl get job --print-value-only\n$ etcdctl del a", "may be output"),
+        ("$ etcdctl put a 1; etcdctl get job --print-value-only\nOK\n$ etcdctl del a", "may be output"),
         ("$ etcdctl get a\nthen I ran etcdctl del a", "no known prompt"),
         ("# etcdctl put a 1\n# etcdctl del a", "root's prompt or a comment"),
         ("$ etcdctl del a^C", "^C"),
@@ -48,6 +50,17 @@ def test_a_value_that_looks_like_a_command_is_named_and_does_not_run(console, en
 )
 def test_a_doubtful_line_is_marked(console, text, advice):
     assert advice in console(*START, inserted(text), status=2)
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+@pytest.mark.parametrize("before", ["$ etcdctl put job 1\nOK", "$ etcdctl del job\n0"])
+def test_a_command_may_follow_the_bare_value_of_a_key_that_the_paste_wrote(console, enter, before):
+    pasted = f"{before}\n$ etcdctl get job --print-value-only\n$ etcdctl put a 1"
+    console(*START, enter(pasted), 'expect leader.exists("a")')
+
+
+def test_a_pipe_stops_at_a_prompt_that_may_be_a_bare_value(console):
+    assert "may be output" in console(*START, "$ etcdctl get job --print-value-only", "$ etcdctl del a", status=2)
 
 
 def test_a_terminal_runs_nothing_of_a_paste_with_a_doubtful_line(tmp_path):

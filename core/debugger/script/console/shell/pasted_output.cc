@@ -61,12 +61,13 @@ void PastedOutput::begin_command(bool has_prompt) {
   lines_due_ = 0;
   has_prompt_ = has_prompt;
   is_described_ = !has_prompt;
-  is_free_text_ = awaits_bare_value_ = is_inside_text_ = false;
+  is_free_text_ = awaits_bare_value_ = awaits_unknown_value_ = is_inside_text_ = false;
 }
 
 void PastedOutput::expect(const ShellLine& line) {
   if (!has_prompt_) return;
   is_described_ = true;
+  has_several_commands_ = line.commands.size() > 1;
   is_free_text_ = is_free_text_ || line.prints_unknown_text;
   for (const ShellCommand& command : line.commands) expect_command(command);
 }
@@ -82,6 +83,8 @@ void PastedOutput::expect_command(const ShellCommand& command) {
   const auto parsed = parse_command(*command.line);
   const auto* plain = parsed ? get_if<PlainCommand>(&parsed->body) : nullptr;
   if (plain != nullptr && row->name == "put") add_lines(plain->arguments.text("VALUE"), stored_);
+  if (plain != nullptr && (row->name == "put" || row->name == "del"))
+    written_keys_.insert(plain->arguments.text("KEY"));
   if (!is_shown) return;
   if (plain != nullptr) expect_keys(*plain);
   if (!command.filters.empty()) ranges_.clear();
@@ -102,18 +105,24 @@ void PastedOutput::expect_keys(const PlainCommand& command) {
                          .has_values = !arguments.is_on("--keys-only")};
   if (!arguments.is_on("--print-value-only")) return ranges_.push_back(keys);
   awaits_bare_value_ = true;
+  const auto is_read = [&](const std::string& key) { return keys.contains(key); };
+  awaits_unknown_value_ = awaits_unknown_value_ || std::ranges::none_of(written_keys_, is_read);
   is_free_text_ = is_free_text_ || keys.is_prefix || keys.is_endless || !keys.end.empty();
 }
 
 void PastedOutput::take_printed(std::string_view output) {
   add_lines(output, printed_);
+  if (!output.empty() && !has_several_commands_) awaits_unknown_value_ = false;
+}
+
+bool PastedOutput::PrintedKeys::contains(std::string_view key) const {
+  if (is_prefix) return key.starts_with(begin);
+  return key == begin || (key > begin && (is_endless || key < end));
 }
 
 const PastedOutput::PrintedKeys* PastedOutput::range_with(std::string_view line) const {
-  const auto found = std::ranges::find_if(ranges_, [&](const PrintedKeys& keys) {
-    if (keys.is_prefix) return line.starts_with(keys.begin);
-    return line == keys.begin || (line > keys.begin && (keys.is_endless || line < keys.end));
-  });
+  const auto found =
+      std::ranges::find_if(ranges_, [&](const PrintedKeys& keys) { return keys.contains(line); });
   return found == ranges_.end() ? nullptr : &*found;
 }
 
@@ -136,6 +145,7 @@ void PastedOutput::take(std::string_view line) {
   const bool is_value = lines_due_ > 0 || awaits_bare_value_;
   if (line.empty() && !is_value) return;
   awaits_bare_value_ = false;
+  if (!has_several_commands_) awaits_unknown_value_ = false;
   if (lines_due_ > 0) {
     --lines_due_;
   } else if (line == "PUT" || line == "DELETE") {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,8 @@ class PastedOutput {
   bool has_printed(std::string_view line) const { return printed_.contains(line); }
   bool has_stored(std::string_view line) const { return stored_.contains(line); }
   bool is_the_key(std::string_view line) const;
+  // Whether a value may come without its key, and nothing tells what it is, or whether the key exists.
+  bool awaits_unknown_value() const { return awaits_unknown_value_; }
 
  private:
   // Each line of some texts, and whether it ends its text.
@@ -50,6 +53,8 @@ class PastedOutput {
     bool is_prefix = false;
     bool is_endless = false;
     bool has_values = true;
+
+    bool contains(std::string_view key) const;
   };
 
   static void add_lines(std::string_view lines, TextLines& out);
@@ -59,13 +64,16 @@ class PastedOutput {
 
   TextLines printed_;
   TextLines stored_;
+  std::set<std::string> written_keys_;  // put or deleted by an earlier command
   std::vector<PrintedKeys> ranges_;
   int lines_due_ = 0;  // of keys and values
   bool has_prompt_ = false;
   bool is_described_ = true;
   bool is_free_text_ = false;
   bool awaits_bare_value_ = false;
-  bool is_inside_text_ = false;  // the last line may not have been the end of its value
+  bool awaits_unknown_value_ = false;
+  bool has_several_commands_ = false;  // so the position of a bare value in their output is unknown
+  bool is_inside_text_ = false;        // the last line may not have been the end of its value
 };
 
 }  // namespace orrery::script

@@ -149,8 +149,9 @@ TranscriptEntry TranscriptReader::after_prompt(SourceLine line, std::size_t prom
   const bool is_known = output_.has_stored(line.text) || output_.has_printed(line.text);
   const bool is_same_prompt =
       without_digits(line.text.substr(0, prompt)) == without_digits(prompt_);
-  const bool may_be_value = chance == Chance::Certain || (is_known && chance != Chance::Unlikely) ||
-                            (chance == Chance::Likely && !is_same_prompt);
+  const bool may_be_value =
+      chance == Chance::Certain || (is_known && chance != Chance::Unlikely) ||
+      (is_same_prompt ? output_.awaits_unknown_value() : chance == Chance::Likely);
   if (may_be_value && is_known && !is_same_prompt) return output_entry(std::move(line));
   if (may_be_value && !is_same_prompt && !would_run(line.part(prompt)))
     return output_entry(std::move(line));

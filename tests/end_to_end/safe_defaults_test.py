@@ -392,3 +392,10 @@ def test_an_export_says_what_happened(orrery, script):
     assert [row[4] for row in calls] == ["answered"] * 3
     assert calls[1][5] != calls[2][5]
     assert "no etcd member is running" in orrery("export", "s.crank", "keys", status=2, with_errors=True)
+
+
+def test_the_table_of_calls_has_whole_keys_and_values(orrery, script):
+    key, value = "/registry/pods/default/web-1/status/phase", "v" * 30
+    script("cluster 1", "settle", f"put {key} {value}", f"get {key} {key}z", f"del {key} --from-key")
+    requests = [row[5] for row in table(orrery("export", "s.crank", "calls"))]
+    assert requests == [f"put {key} {value}", f"get {key} to {key}z", f"delete {key} and on"]

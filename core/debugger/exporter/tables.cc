@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "explain/narration/branch_summary.h"
+#include "explain/narration/key_and_entry_format.h"
 #include "exporter/csv.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
@@ -49,13 +50,29 @@ std::string call_outcome_cell(const narration::Bar& call, bool is_open) {
   return call.tone == narration::Tone::Lost ? "refused or given up" : "answered";
 }
 
+std::string whole_bytes(BytesView bytes) {
+  return bytes.empty() ? "\"\"" : std::string(bytes);
+}
+
+std::string whole_range(BytesView key, BytesView range_end) {
+  if (range_end.empty()) return whole_bytes(key);
+  const bool is_endless = range_end == BytesView("\0", 1);
+  return whole_bytes(key) + (is_endless ? " and on" : " to " + whole_bytes(range_end));
+}
+
 // A bar's label is cut short, which would make long keys and values look alike.
 std::string request_cell(const narration::Bar& bar, const sim::World& world) {
   const client::Client* client = sim::find_client(world, bar.client);
   const client::Call* call = client == nullptr ? nullptr : client->calls().find(bar.call);
-  const bool is_cut = bar.label.contains("\u2026");
-  if (!is_cut || call == nullptr || call->line.empty()) return csv_cell(bar.label);
-  return csv_cell(call->line);
+  if (call == nullptr) return csv_cell(bar.label);
+  const auto whole = [](const auto& operation) {
+    return csv_cell(
+        narration::describe_operation(operation, {.keys = whole_range, .value = whole_bytes}));
+  };
+  if (const auto* put = get_if<rpc::PutRequest>(&call->request)) return whole(*put);
+  if (const auto* get = get_if<rpc::RangeRequest>(&call->request)) return whole(*get);
+  if (const auto* erase = get_if<rpc::DeleteRangeRequest>(&call->request)) return whole(*erase);
+  return csv_cell(bar.label);
 }
 
 }  // namespace

@@ -1,6 +1,8 @@
 // ScriptPlayer runs a script one scene at a time, where a scene is a command and its result. The caller decides how to
 // present the scenes: on a terminal, in a pipe or as JSON. The first error ends the script, and its code tells what
 // kind of failure it was.
+//
+// It adds a session to a ScriptCursor. Unlike play_script(), it can pause and be copied, as a lab does at each part.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,6 @@
 // RunWitness watches every step of a run, and keeps what a ClientResult needs and the last world has forgotten. It
 // copies no world, so a search can afford one for each trial.
+// Unlike CheckedWorld it takes no steps, so it can also watch those of an interpreter.
 #pragma once
 
 #include <cstddef>

@@ -3,6 +3,7 @@
 // It is lazy. When queried, it replays a private world up to the cursor and checks every step, keeping checkpoints so
 // that moving backward does not start from the beginning. In a settled world it also checks the properties of whole
 // runs.
+// It is no CheckedWorld, which keeps only the first violation of each invariant, because the cursor needs every step's.
 //   requires: one ViolationLog for one timeline
 //   invariant: the count depends only on the actions up to the cursor, not on when it was requested.
 #pragma once

@@ -1,6 +1,8 @@
 // Plays the lines of a scenario. Every line goes through play_line(), whether it is typed, comes from a script, or is
 // played again for an edit or a search. A line that fails has its error as its result, and the caller decides whether
 // to go on.
+//
+// This is not done with a ScriptCursor, because lines have no expected output, and a trial resumes at any one of them.
 #pragma once
 
 #include <cstddef>

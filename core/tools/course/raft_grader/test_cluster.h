@@ -1,5 +1,6 @@
 // TestCluster steps a cluster of student programs one action at a time under a safety monitor. A copy continues
 // independently from the same state, including the monitor's history.
+// It is no CheckedWorld, because it answers for the programs between steps, and grades them by the monitor's rules.
 //   invariant: after each action, the programs have replied to all pending events.
 #pragma once
 

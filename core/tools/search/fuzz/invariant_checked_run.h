@@ -1,4 +1,5 @@
 // CheckedRun performs actions on a world and checks all invariants after each one. A copy is a cheap checkpoint.
+// It is no CheckedWorld, because it also answers for external programs between steps, and filters the invariants.
 //   invariant: the same configuration and actions violate the same invariant at the same step.
 #pragma once
 

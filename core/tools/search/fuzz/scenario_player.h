@@ -2,6 +2,8 @@
 // text, without keeping a timeline or printing. A line that is impossible, has no effect or waits in vain is skipped,
 // so any list of lines is a valid scenario. With external nodes, a wait in vain becomes a `run` instead, because going
 // back would make each program handle all its events again.
+//
+// The fuzzer has this player of its own for speed: an interpreter would record and narrate every step of every trial.
 #pragma once
 
 #include <cstdint>

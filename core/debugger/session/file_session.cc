@@ -74,12 +74,9 @@ Capabilities for_loaded(const Capabilities& capabilities) {
 
 // The condition of an `expect`, `goal` or `until`, also within `quietly`. Empty for other commands, and for those that
 // check an event or an output.
-script::Expression checked_by(const script::CommandBody& body) {
-  if (const script::Arguments* quietly = script::arguments_of(body, "quietly")) {
-    const auto inner = script::parse_command_text("", quietly->text("TEXT"));
-    return inner ? checked_by(inner->body) : script::Expression();
-  }
-  if (!is_command(body, {"expect", "goal", "until"})) return {};
+script::Expression checked_by(const script::CommandBody& line) {
+  const script::CommandBody body = script::without_quietly(line);
+  if (!script::has_trait(body, script::Trait::Checks)) return {};
   const script::Arguments& arguments = get<script::PlainCommand>(body).arguments;
   if (arguments.has("ASSERTION")) return arguments.expression("ASSERTION");
   return arguments.has("CONDITION") ? arguments.expression("CONDITION") : script::Expression();

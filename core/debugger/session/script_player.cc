@@ -16,11 +16,8 @@ namespace orrery::course {
 namespace {
 
 // Another run than the one before?
-bool begins_again(const script::CommandBody& body) {
-  if (const script::Arguments* quietly = script::arguments_of(body, "quietly")) {
-    const auto inner = script::parse_command_text("", quietly->text("TEXT"));
-    return inner && begins_again(inner->body);
-  }
+bool begins_again(const script::CommandBody& line) {
+  const script::CommandBody body = script::without_quietly(line);
   const script::Arguments* load = script::arguments_of(body, "load");
   return holds_alternative<script::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
 }

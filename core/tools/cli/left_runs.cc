@@ -22,15 +22,11 @@ constexpr std::size_t kKeptRuns = 50;
 // Saving replays the run. Piped input can make a long one again, so it does not pay for that.
 constexpr std::size_t kLongestPipedRun = 5'000;  // units: steps
 
-bool replaces_run(const script::CommandBody& body) {
-  if (const script::Arguments* quietly = script::arguments_of(body, "quietly")) {
-    const auto inner = script::parse_command_text("", quietly->text("TEXT"));
-    return inner && replaces_run(inner->body);
-  }
-  if (const script::Arguments* load = script::arguments_of(body, "load"))
-    return !load->has("MEMBER");
-  return holds_alternative<script::Cluster>(body) ||
-         course::is_command(body, {"open", "include", "counterexample", "find-counterexample"});
+bool replaces_run(const script::CommandBody& line) {
+  const script::CommandBody body = script::without_quietly(line);
+  if (!script::has_trait(body, script::Trait::ReplacesRun))
+    return holds_alternative<script::Cluster>(body);
+  return !get<script::PlainCommand>(body).arguments.has("MEMBER");
 }
 
 // Writes FOLDER/N.orrery with the next number, and removes the file that is then too old.

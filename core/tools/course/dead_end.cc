@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "course/grade.h"
-#include "course/quiet_command.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::course {
 namespace {
@@ -21,10 +21,11 @@ std::vector<script::Command> solution_of(const LabProgress& course) {
   const auto commands = commands_of(course.whole_script());
   std::vector<script::Command> out;
   for (std::size_t at = part.lines.turn; at < part.lines.end; ++at) {
-    const script::CommandBody body = without_quietly(commands[at]->body);
+    const script::CommandBody body = script::without_quietly(commands[at]->body);
     const bool is_text =
         holds_alternative<script::Say>(body) || holds_alternative<script::Ask>(body);
-    if (!is_text && !is_declaration(body) && !is_command(body, {"goal", "aim", "reveal"}))
+    if (!is_text && !is_declaration(body) && !script::has_trait(body, script::Trait::StatesGoal) &&
+        !is_command(body, {"reveal"}))
       out.push_back(*commands[at]);
   }
   return out;

@@ -14,6 +14,7 @@
 #include "course/record_integrity.h"
 #include "course/rewind_rule.h"
 #include "course/scoring/goal_facts.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::course {
 
@@ -222,7 +223,8 @@ Result<ReplayedTask> replay_task(LabProgress& course,
       if (so_far->points > out.before_starting_over.points)
         out.before_starting_over = std::move(*so_far);
     }
-    has_acted = !starts_over(one) && (has_acted || !is_command(one.body, {"answer", "hint"}));
+    has_acted =
+        !starts_over(one) && (has_acted || !script::has_trait(one.body, script::Trait::Responds));
     alone = play_again(course, {one}, [&] { return ++looks <= kMaxProgressCallbacks; }) && alone;
     if (looks > kMaxProgressCallbacks) {
       out.at_end.max_points = conditions.open.size() + part.task.limits.size();

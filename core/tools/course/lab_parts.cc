@@ -60,7 +60,7 @@ void find_turn(Part& part, const std::vector<const script::Command*>& commands) 
   for (std::size_t at = part.lines.first; at < part.lines.behind; ++at) {
     const script::CommandBody& body = commands[at]->body;
     const bool belongs_to_task =
-        asks(body) || is_command(body, {"limit", "hint", "points", "forbid", "reading", "layout"});
+        asks(body) || script::has_trait(body, script::Trait::QualifiesTask);
     if (has_task && at == part.lines.turn && belongs_to_task) {
       part.lines.turn = at + 1;
       part.questions.has_one_below_task = part.questions.has_one_below_task || asks(body);
@@ -74,7 +74,7 @@ void find_turn(Part& part, const std::vector<const script::Command*>& commands) 
     const bool is_task = is_command(body, {"task"});
     if (is_task || is_shown) part.lines.turn = at + 1;
     has_task = has_task || is_task;
-    if (is_command(body, {"goal", "aim"})) part.lines.end = at + 1;
+    if (script::has_trait(body, script::Trait::StatesGoal)) part.lines.end = at + 1;
   }
   part.task.is_stated = has_task;
   part.task.has_solution = std::any_of(
@@ -121,7 +121,7 @@ TaskKind kind_of_task(const Part& part, const std::vector<const script::Command*
                       std::vector<KeyTrial> trials) {
   std::vector<TaskGoal> goals;
   for (std::size_t at = part.lines.first; at < part.lines.behind; ++at) {
-    if (!is_command(commands[at]->body, {"goal", "aim"})) continue;
+    if (!script::has_trait(commands[at]->body, script::Trait::StatesGoal)) continue;
     const script::Arguments& arguments = get<script::PlainCommand>(commands[at]->body).arguments;
     goals.push_back({arguments.expression("CONDITION"), arguments.text("TEXT")});
   }

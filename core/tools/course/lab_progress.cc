@@ -10,7 +10,6 @@
 #include "course/fair_play.h"
 #include "course/lab_catalog.h"
 #include "course/lab_editions.h"
-#include "course/quiet_command.h"
 #include "course/rewind_rule.h"
 #include "course/scoring/goal_text.h"
 #include "platform/files.h"
@@ -139,7 +138,7 @@ bool LabProgress::is_task_next() const {
     const script::CommandBody& body = commands[at]->body;
     has_task = has_task || is_command(body, {"task"});
     const bool is_check =
-        is_command(body, {"quietly"}) && is_command(without_quietly(body), {"expect"});
+        is_command(body, {"quietly"}) && is_command(script::without_quietly(body), {"expect"});
     if (!has_task && !is_check && !is_declaration(body)) return false;
   }
   return has_task;

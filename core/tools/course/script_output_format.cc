@@ -6,6 +6,7 @@
 #include "base/strings/wide_text.h"
 #include "base/text.h"
 #include "course/lab_parts.h"
+#include "script/console/syntax/command_table.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::course {
@@ -195,8 +196,8 @@ std::string json_line(const LabScene& scene, const sim::World& world) {
 
 bool is_silent(const script::CommandBody& body) {
   return holds_alternative<script::Say>(body) || holds_alternative<script::Ask>(body) ||
-         is_declaration(body) ||
-         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "quietly"});
+         is_declaration(body) || script::has_trait(body, script::Trait::Asks) ||
+         is_command(body, {"task", "goal", "reveal", "quietly"});
 }
 
 }  // namespace orrery::course

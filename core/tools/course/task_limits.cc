@@ -128,7 +128,7 @@ Result<void> check_effects_allowed(const script::CommandBody& body,
   }
   if (plain->row->name == "find" && arguments.count("N", 0) > 0)
     return check_allowed(script::parse_command_text("", "crash n1")->body, forbidden);
-  if (plain->row->name == "when") {
+  if (plain->row->is(script::Trait::Defers)) {
     const auto condition = script::condition_of(arguments);
     return condition ? check_effects_allowed(condition->fault, forbidden) : Result<void>();
   }

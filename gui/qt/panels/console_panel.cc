@@ -15,9 +15,18 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/session/scenario_panels.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::gui {
 namespace {
+
+// `until` is left out, because its result says whether the condition came true.
+bool only_moves(const QString& line) {
+  const script::CommandRow* row = script::find_command(line.section(u' ', 0, 0).toStdString());
+  if (row == nullptr || row->is(script::Trait::Checks)) return false;
+  return row->is(script::Trait::Advances) || row->move == script::CursorMove::Step ||
+         row->name == "jump";
+}
 
 using namespace Qt::Literals::StringLiterals;
 
@@ -230,9 +239,7 @@ void ConsolePanel::show_summary() {
   const QString result = last.text.section(u'\n', failed ? 0 : -1, failed ? 0 : -1).simplified();
   summary_->set_color(failed ? Color::Bad : Color::Muted);
   // The trace of a command that only moves in time counts the simulator's steps, and the headline says what happened.
-  static const QStringList moves{u"step"_s,    u"settle"_s, u"run"_s,
-                                 u"forward"_s, u"back"_s,   u"jump"_s};
-  if (command == lines.rbegin() || (!failed && moves.contains(command->text.section(u' ', 0, 0)))) {
+  if (command == lines.rbegin() || (!failed && only_moves(command->text))) {
     summary_->setText(visible_text(command->text));
   } else if (failed) {
     summary_->setText(visible_text(result));

@@ -65,9 +65,7 @@ PlainCommand without_duration(PlainCommand fault) {
 // What the fault would cut or hold if no timed fault had done so.
 std::optional<std::vector<sim::Action>> FaultEndings::parts_of(const PlainCommand& fault,
                                                                sim::World world) const {
-  const std::string_view name = fault.row->name;
-  if (has_old_endings(world) || (name != "cut" && name != "partition" && name != "hold"))
-    return std::nullopt;
+  if (has_old_endings(world) || !fault.row->is(Trait::Blocks)) return std::nullopt;
   for (const Ending& ending : all_) {
     for (const sim::Action& part : ending.parts.value_or(std::vector<sim::Action>()))
       (void)world.perform(repair_of_part(part));

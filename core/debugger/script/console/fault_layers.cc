@@ -1,7 +1,6 @@
 #include "script/console/fault_layers.h"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <string_view>
 
@@ -12,9 +11,6 @@
 
 namespace orrery::script {
 namespace {
-
-constexpr auto kSettingCommands = std::to_array<std::string_view>(
-    {"disk", "link", "freeze", "thaw", "wallclock", "clock", "failpoint", "rule"});
 
 template <class Kind>
 const Kind* member_fault_in(const sim::Action& action) {
@@ -75,7 +71,7 @@ std::string command_setting(const sim::Action& value) {
 
 std::vector<FaultLayer> layers_of(const PlainCommand& fault, const sim::World& before) {
   std::vector<FaultLayer> out;
-  if (std::ranges::count(kSettingCommands, fault.row->name) == 0) return out;
+  if (!fault.row->is(Trait::Sets)) return out;
   const auto add = [&](const sim::Action& value) {
     const sim::Action usual = usual_value_of(value);
     if (std::ranges::count(out, usual, &FaultLayer::usual) == 0)

@@ -152,7 +152,7 @@ Result<void> hide_chosen(const sim::World& world, Arguments& arguments) {
 
 bool may_hold_password(const CommandBody& body) {
   const auto* typed = get_if<PlainCommand>(&body);
-  if (typed != nullptr && typed->row->name == "when")
+  if (typed != nullptr && typed->row->is(Trait::Defers))
     return names_a_password(typed->arguments.text("TEXT"));
   return typed != nullptr && (typed->arguments.has("--user") || typed->row->name == "user");
 }
@@ -160,7 +160,7 @@ bool may_hold_password(const CommandBody& body) {
 Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world) {
   if (!may_hold_password(body)) return body;
   PlainCommand out = get<PlainCommand>(body);
-  if (out.row->name == "when") {
+  if (out.row->is(Trait::Defers)) {
     const auto fault =
         parse_command_text("", out.arguments.text("TEXT")).and_then([&](const Command& one) {
           return without_passwords(one.body, world);
@@ -200,9 +200,7 @@ CommandBody with_other_passwords(const CommandBody& body,
     // With --no-password, a password is ignored.
     arguments.leave_out("--new-user-password");
   }
-  const bool holds_command =
-      out.row->name == "when" || out.row->name == "repeat" || out.row->name == "quietly";
-  if (holds_command && names_a_password(arguments.text("TEXT"))) {
+  if (out.row->holds_command() && names_a_password(arguments.text("TEXT"))) {
     const auto inner = parse_command_text("", arguments.text("TEXT"));
     if (inner) arguments.set("TEXT", to_text(with_other_passwords(inner->body, other)));
   }

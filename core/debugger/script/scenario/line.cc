@@ -40,7 +40,7 @@ std::optional<UserLine::Kind> kind_of(const script::CommandBody& body) {
   if (plain->row->group == script::Group::Lab) return std::nullopt;
   if (plain->row->is(script::Trait::Nests)) return kind_of_nested(body);
   if (plain->row->is(script::Trait::Waits)) return UserLine::Kind::Wait;
-  if (name == "when") return UserLine::Kind::WaitingFault;
+  if (plain->row->is(script::Trait::Defers)) return UserLine::Kind::WaitingFault;
   if (plain->row->is(script::Trait::Disturbs)) return UserLine::Kind::Fault;
   if (name == "expect" && arguments.has("ASSERTION")) return UserLine::Kind::Check;
   if (name == "perform" && !arguments.has("N")) return UserLine::Kind::Fault;

@@ -6,7 +6,6 @@
 #include "base/text.h"
 #include "course/authoring/mistake_checks.h"
 #include "course/grade.h"
-#include "course/quiet_command.h"
 #include "script/console/syntax/parser.h"
 
 namespace orrery::course {
@@ -18,9 +17,9 @@ std::vector<script::CommandBody> decisive_commands(const LabProgress& course) {
   const auto all = commands_of(course.whole_script());
   std::vector<script::CommandBody> out;
   for (std::size_t i = part.lines.turn; i < part.lines.end; ++i) {
-    script::CommandBody body = without_quietly(all[i]->body);
-    if (!is_lab_directive(body) &&
-        !is_command(body, {"run", "settle", "step", "until", "show", "print"}))
+    script::CommandBody body = script::without_quietly(all[i]->body);
+    if (!is_lab_directive(body) && !script::has_trait(body, script::Trait::Advances) &&
+        !is_command(body, {"show", "print"}))
       out.push_back(std::move(body));
   }
   return out;

@@ -9,7 +9,6 @@
 #include "explain/narration/step_granularity.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
-#include "script/language/text/command_tokens.h"
 #include "sim/replay.h"
 
 namespace orrery::course {
@@ -18,9 +17,9 @@ namespace {
 
 // Whether the command only inspects or lets time pass, so that omitting it changes nothing.
 bool is_idle(const script::Command& command) {
-  return is_one_of(first_word(script::to_text(command.body)),
-                   {"step", "run", "settle", "until", "print", "show", "why", "get", "watch", "log",
-                    "mark", "jump", "back", "again", "always", "quietly"});
+  return script::has_trait(command.body, script::Trait::Advances) ||
+         is_command(command.body, {"print", "show", "why", "get", "watch", "mark", "jump", "back",
+                                   "again", "always", "quietly"});
 }
 
 // The right answers and the solution, except for one line.
@@ -34,14 +33,13 @@ std::vector<std::string> solution_without(const Way& way, const script::Command*
 
 std::vector<std::string> decisive_lines(const std::vector<std::string>& lines) {
   std::vector<std::string> out;
-  for (std::string_view line : lines) {
-    constexpr std::string_view kQuietly = "quietly ";
-    if (line.starts_with(kQuietly)) line.remove_prefix(kQuietly.size());
-    if (is_one_of(first_word(line),
-                  {"answer", "expect", "print", "show", "step", "run", "settle", "until"}))
-      continue;
-    const auto command = script::parse_command_text("", std::string(line));
-    if (command) out.push_back(script::to_text(command->body));
+  for (const std::string& line : lines) {
+    const auto command = script::parse_command_text("", line);
+    if (!command) continue;
+    const script::CommandBody body = script::without_quietly(command->body);
+    if (!script::has_trait(body, script::Trait::Advances) &&
+        !is_command(body, {"answer", "expect", "print", "show"}))
+      out.push_back(script::to_text(body));
   }
   return out;
 }
@@ -129,9 +127,11 @@ std::size_t max_attempts(const std::vector<std::vector<TestAttempt>>& attempts) 
 }  // namespace
 
 bool is_lab_directive(const script::CommandBody& body) {
-  return is_declaration(body) ||
-         is_one_of(first_word(script::to_text(body)),
-                   {"say", "ask", "reveal", "task", "goal", "aim", "expect", "blame", "sweep"});
+  const auto* plain = get_if<script::PlainCommand>(&body);
+  if (plain == nullptr) return !holds_alternative<script::Cluster>(body);
+  return is_declaration(body) || plain->row->is(script::Trait::Asks) ||
+         plain->row->is(script::Trait::StatesGoal) ||
+         is_command(body, {"reveal", "task", "expect"});
 }
 
 std::vector<TestAttempt> default_attempts(const LabProgress& course, const Way& way,

@@ -10,10 +10,10 @@
 #include "base/text.h"
 #include "course/lab_editions.h"
 #include "course/lab_progress.h"
-#include "course/quiet_command.h"
 #include "course/raft_grader/stages.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/command_tokens.h"
 
 namespace orrery::course {
@@ -34,7 +34,7 @@ constexpr std::size_t kHintsWithoutSolution = 2;
 
 // An assertion often states what a question asks for. One that lets time pass is part of the setup.
 bool is_pure_assertion(const script::CommandBody& body) {
-  const script::CommandBody command = without_quietly(body);
+  const script::CommandBody command = script::without_quietly(body);
   const script::Arguments* expect = script::arguments_of(command, "expect");
   return expect != nullptr &&
          (!expect->has("ASSERTION") || !script::eventually_within(expect->expression("ASSERTION")));

@@ -151,7 +151,7 @@ bool Lesson::has_unfinished_attempt(std::size_t part) const {
   if (part >= lab_.parts().size() || done()[part]) return false;
   const Attempt latest = record().of_edition(lab_.edition()).attempt(part);
   const auto is_work = [](const script::Command& one) {
-    return !is_command(one.body, {"answer", "hint"});
+    return !script::has_trait(one.body, script::Trait::Responds);
   };
   return !shows_solution(latest) && std::ranges::any_of(latest.commands, is_work);
 }

@@ -22,12 +22,9 @@ bool is_armed_crash(const script::PlainCommand& command) {
 }
 
 // Whether the command is mapped by the actions that it performs in the model.
-bool performs_actions(std::string_view name) {
-  return course::is_one_of(name, {"crash", "restart", "join", "partition", "cut", "heal", "hold",
-                                  "release", "fire", "perform", "link", "freeze", "thaw"}) ||
-         course::is_one_of(name, {"disk", "flip", "truncate", "wipe", "wallclock", "failpoint"}) ||
-         course::is_one_of(
-             name, {"deliver", "drop", "duplicate", "delay", "clock", "select", "campaign"});
+bool performs_actions(const script::CommandRow& row) {
+  // Real etcd cannot leave out a safety rule.
+  return (row.actions != nullptr && row.name != "rule") || row.name == "perform";
 }
 
 }  // namespace
@@ -105,9 +102,7 @@ Result<void> Planner::map_command() {
   if (name == "snapshot" && plain->arguments.has("save")) return save_snapshot(plain->arguments);
   if (name == "snapshot" && plain->arguments.has("restore")) return restore_snapshot();
   if (script::is_submission(command_->body)) return submit(plain->arguments);
-  if (course::is_one_of(name, {"run", "settle", "until", "step"})) {
-    return wait(name, plain->arguments);
-  }
+  if (plain->row->is(script::Trait::Advances)) return wait(name, plain->arguments);
   if (name == "stop") return stop();
   if (is_armed_crash(*plain)) {
     return unmapped(
@@ -118,7 +113,7 @@ Result<void> Planner::map_command() {
   if (name == "crash" && !plain->arguments.text("POINT").contains('.')) {
     return crash(plain->arguments);
   }
-  if (performs_actions(name)) return map_actions();
+  if (performs_actions(*plain->row)) return map_actions();
   return unmapped(text("the command `{}` works only in the simulator", name));
 }
 

@@ -14,7 +14,8 @@ namespace {
 
 bool is_timed_or_waiting(const script::Command& command) {
   const auto* plain = get_if<script::PlainCommand>(&command.body);
-  return plain != nullptr && (plain->row->name == "when" || plain->arguments.has("PERIOD"));
+  return plain != nullptr &&
+         (plain->row->is(script::Trait::Defers) || plain->arguments.has("PERIOD"));
 }
 
 // The failpoint at whose first pass this `when` crashes the member, or an empty string.

@@ -26,10 +26,10 @@ MirrorKind kind_of_client(const client::ClientCommand& begun) {
 }
 
 MirrorKind kind_of_row(const script::CommandRow& row) {
-  if (row.is(script::Trait::Waits) || row.name == "step") return MirrorKind::OfTheModel;
-  const bool looks = row.group == script::Group::Look || row.group == script::Group::Invariant ||
-                     course::is_one_of(row.name, {"next", "enabled", "mark", "branches", "save",
-                                                  "answer", "help", "version", "quit"});
+  if (row.is(script::Trait::Advances)) return MirrorKind::OfTheModel;
+  const bool inspects = row.is(script::Trait::Inspects) && row.group != script::Group::Debugger;
+  const bool looks = inspects || row.group == script::Group::Invariant ||
+                     course::is_one_of(row.name, {"mark", "save", "answer", "quit"});
   return looks ? MirrorKind::Look : MirrorKind::Unmapped;
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
 #include "sim/invariants/quiescence_check.h"
@@ -32,9 +33,9 @@ bool has_struck(const UserLine& fault, const std::vector<script::FiredFault>& fi
 }
 
 UserLine fault_line(const AddedCommand& added) {
-  return {.text = added.text,
-          .kind = added.text.starts_with("when ") ? UserLine::Kind::WaitingFault
-                                                  : UserLine::Kind::Fault};
+  const script::CommandRow* row = script::row_of({.file = "", .number = 1, .text = added.text});
+  const bool waits = row != nullptr && row->is(script::Trait::Defers);
+  return {.text = added.text, .kind = waits ? UserLine::Kind::WaitingFault : UserLine::Kind::Fault};
 }
 
 }  // namespace

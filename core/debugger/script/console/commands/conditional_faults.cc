@@ -25,6 +25,7 @@ Result<void> check_condition(const Arguments& arguments) {
 
 constexpr std::array kMomentCommands{
     CommandRow{.name = "when",
+               .traits = {Trait::Defers},
                .usage = "(EVENT | EXPR) TEXT",
                .help = "runs the fault command TEXT once, as soon as an event of the next line "
                        "happens or EXPR is true",

@@ -462,12 +462,14 @@ constexpr std::array kFaultCommands{
                .example = "join n4",
                .actions = join},
     CommandRow{.name = "clock",
+               .traits = {Trait::Sets},
                .usage = "MEMBER PERCENT [for PERIOD]",
                .help = "sets the speed of a member's clock: 100 is normal, 50 is half speed, and 0 "
                        "stops the clock",
                .example = "clock n2 150",
                .actions = clock},
     CommandRow{.name = "rule",
+               .traits = {Trait::Sets},
                .usage = "RULE (off | on) [MEMBER] [for PERIOD]",
                .help = "switches a safety rule (a check that Raft or etcd needs for correctness) "
                        "off or on, for one member or all",
@@ -481,6 +483,7 @@ constexpr std::array kFaultCommands{
         .example = "select n1 read answer",
         .actions = select_case},
     CommandRow{.name = "partition",
+               .traits = {Trait::Blocks},
                .usage = "GROUPS [for PERIOD]",
                .flags = kPartitionFlags,
                .help = "partitions the network into groups of members. If you give only one group, "
@@ -489,6 +492,7 @@ constexpr std::array kFaultCommands{
                .actions = partition,
                .check = has_each_once},
     CommandRow{.name = "cut",
+               .traits = {Trait::Blocks},
                .usage = "LINK [for PERIOD]",
                .flags = kCutFlags,
                .help = "cuts a network link in one direction (`n1->n2`) or both (`n1<->n2`)",

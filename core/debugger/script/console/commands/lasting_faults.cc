@@ -173,6 +173,7 @@ Result<Actions> set_link_quality(const sim::World& world, const Arguments& argum
 constexpr std::array kLastingFaultCommands{
     CommandRow{
         .name = "link",
+        .traits = {Trait::Sets},
         .usage = "(all | LINK | PARTY) [latency DURATION] [loss PERCENT] [reorder PERCENT] [ok] "
                  "[for PERIOD]",
         .help = "makes network links delay, lose or reorder messages. Each `link` command replaces "
@@ -181,16 +182,19 @@ constexpr std::array kLastingFaultCommands{
         .actions = set_link_quality,
         .check = check_link_line},
     CommandRow{.name = "freeze",
+               .traits = {Trait::Sets},
                .usage = "MEMBER [for PERIOD]",
                .help = "pauses a member's whole process (SIGSTOP) while its clock keeps running",
                .example = "freeze n1",
                .actions = on_member<process_pause<true>>},
     CommandRow{.name = "thaw",
+               .traits = {Trait::Sets},
                .usage = "MEMBER",
                .help = "resumes a paused process (SIGCONT)",
                .example = "thaw n1",
                .actions = on_member<process_pause<false>>},
     CommandRow{.name = "disk",
+               .traits = {Trait::Sets},
                .usage = "MEMBER (full [BYTES] | errors [wal | db] | slow DURATION | "
                         "ok [space | errors | speed]) [for PERIOD]",
                .help = "injects a disk fault on a member. `full` leaves only BYTES free, `errors` "
@@ -216,12 +220,14 @@ constexpr std::array kLastingFaultCommands{
                .example = "wipe n2",
                .actions = on_member<disk_wipe>},
     CommandRow{.name = "wallclock",
+               .traits = {Trait::Sets},
                .usage = "MEMBER (ahead DURATION | behind DURATION | ok) [for PERIOD]",
                .help = "sets a member's wall clock ahead or behind. This affects JWT expiry; "
                        "timers and leases do not use the wall clock",
                .example = "wallclock n2 ahead 10m",
                .actions = on_member<wall_clock_jump>},
     CommandRow{.name = "failpoint",
+               .traits = {Trait::Sets},
                .usage = "MEMBER POINT TERM [for PERIOD]",
                .help = "makes a member sleep, return early or panic at a gofail failpoint. For "
                        "example, `3*sleep(500)` sleeps for 500 ms on the next three "

@@ -185,6 +185,7 @@ constexpr std::array kMessageCommands{
                .actions = delay,
                .check = is_one_message},
     CommandRow{.name = "hold",
+               .traits = {Trait::Blocks},
                .usage = "(LINK [TYPE] | MEMBER LANE [at POINT]) [for PERIOD]",
                .help = "delays a link's messages until `release`. It can also pause one of a "
                        "member's goroutines (lanes), as in `hold n2 apply`. With `at POINT`, the "

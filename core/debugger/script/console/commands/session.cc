@@ -217,7 +217,7 @@ constexpr std::array kSessionCommands{
                .example = "save first.orrery",
                .act = save},
     CommandRow{.name = "load",
-               .traits = {Trait::PlaysFile},
+               .traits = {Trait::PlaysFile, Trait::ReplacesRun},
                .usage = "(MEMBER FOLDER | FILE)",
                .help = "loads a saved run or a script in place of the current run. `load MEMBER "
                        "FOLDER` copies an etcd data directory onto that member's simulated disk",
@@ -225,7 +225,7 @@ constexpr std::array kSessionCommands{
                .act = load},
     CommandRow{
         .name = "open",
-        .traits = {Trait::PlaysFile},
+        .traits = {Trait::PlaysFile, Trait::ReplacesRun},
         .usage = "FILE...",
         .help = "builds a simulated cluster from etcd data directories or a snapshot, and reports "
                 "differences between its members. It takes the place of the current run. The files "
@@ -233,7 +233,7 @@ constexpr std::array kSessionCommands{
         .example = "open infra0.etcd infra1.etcd infra2.etcd",
         .act = open},
     CommandRow{.name = "include",
-               .traits = {Trait::PlaysFile},
+               .traits = {Trait::PlaysFile, Trait::ReplacesRun},
                .usage = "FILE",
                .help = "runs another script file; a relative path is looked up in the current "
                        "script's directory first",

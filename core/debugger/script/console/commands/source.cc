@@ -317,6 +317,7 @@ constexpr std::array kSourceCommands{
                .act = next_execution},
     CommandRow{
         .name = "counterexample",
+        .traits = {Trait::ReplacesRun},
         .move = CursorMove::Aim,
         .usage = "RULE [on | off] [at COUNT]",
         .help = "loads an example run in which a safety rule is switched off and an invariant is "
@@ -326,6 +327,7 @@ constexpr std::array kSourceCommands{
         .act = load_counterexample},
     CommandRow{
         .name = "find-counterexample",
+        .traits = {Trait::ReplacesRun},
         .usage = "RULE [N]",
         .help = "switches a safety rule off and fuzzes the cluster, starting at seed N. The first "
                 "run that violates an invariant is minimized and replaces the current run",

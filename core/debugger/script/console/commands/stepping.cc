@@ -324,6 +324,7 @@ constexpr std::array kEnabledFlags{
 constexpr std::array kSteppingCommands{
     CommandRow{
         .name = "step",
+        .traits = {Trait::Advances},
         .move = CursorMove::Step,
         .usage = "[phase | event | round | story | change | notable] [N]",
         .help =

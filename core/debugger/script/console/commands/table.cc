@@ -14,6 +14,7 @@ std::vector<CommandRow> all_commands() {
       for (CommandRow row : rows) {
         row.group = group;
         if (group == Group::Look) row.traits.add(Trait::Inspects);
+        if (row.is(Trait::Waits)) row.traits.add(Trait::Advances);
         out.push_back(row);
       }
     }

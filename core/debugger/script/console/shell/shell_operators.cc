@@ -121,7 +121,7 @@ std::vector<std::pair<std::size_t, std::size_t>> shell_word_spans(const SourceLi
   const CommandRow* row = innermost_row(line);
   if (row == nullptr || has_own_syntax(*row)) return out;
   // A last argument may be a value such as "a;", unless it is a key or the end of a range.
-  const bool ends_in_key = row->name == "get" || row->name == "del" || row->name == "watch";
+  const bool ends_in_key = row->usage == "KEY [RANGE_END]";
   InlineTxn txn;
   for (Scanner scanner(line); !scanner.at_end();) {
     const std::size_t begin = scanner.offset();

@@ -94,6 +94,8 @@ struct CommandRow {
 
   bool is(Trait trait) const { return traits.has(trait); }
   bool is_fault() const { return actions != nullptr || is(Trait::Disturbs); }
+  // Whether its argument TEXT is a command line.
+  bool holds_command() const { return is(Trait::Nests) || is(Trait::Defers); }
 };
 
 // All commands, ordered by group. It is defined in script/console/commands/table.cc, because the rows point to the

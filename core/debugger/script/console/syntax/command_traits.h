@@ -8,19 +8,27 @@
 namespace orrery::script {
 
 enum class Trait : std::uint8_t {
-  Inspects,   // only prints something. Every command of Group::Look does
-  Waits,      // lets time pass, and does nothing else
-  Nests,      // runs the command line in its argument TEXT
-  Declares,   // states a fact about a lab's part, which the lab reads from its script in advance
-  Asks,       // poses a question to the student
-  Checks,     // fails unless its condition holds, and so counts among a script's checks
-  Searches,   // tries out other runs, and so could do a lab's task for the student
-  Disturbs,   // a fault, although its row has no `actions`
-  OnlyReads,  // a client's command that changes nothing in the cluster
-  PlaysFile,  // may play a script or a saved run from a file
-  Branches,   // its purpose is a new branch, so that branch needs no warning
-  Replays,    // builds the user's edited code, and replays the run against it
-  HasProse,   // its arguments are sentences
+  Inspects,     // only prints something. Every command of Group::Look does
+  Waits,        // lets time pass, and does nothing else
+  Nests,        // runs the command line in its argument TEXT
+  Declares,     // states a fact about a lab's part, which the lab reads from its script in advance
+  Asks,         // poses a question to the student
+  Checks,       // fails unless its condition holds, and so counts among a script's checks
+  Searches,     // tries out other runs, and so could do a lab's task for the student
+  Disturbs,     // a fault, although its row has no `actions`
+  OnlyReads,    // a client's command that changes nothing in the cluster
+  PlaysFile,    // may play a script or a saved run from a file
+  Branches,     // its purpose is a new branch, so that branch needs no warning
+  Replays,      // builds the user's edited code, and replays the run against it
+  HasProse,     // its arguments are sentences
+  Advances,     // takes steps, and does nothing else. Every command that Waits does
+  Defers,       // runs the command line in its argument TEXT later, when a moment comes
+  Sets,         // a fault that changes a setting, so that overlapping ones form layers
+  Blocks,       // a fault that stops the messages on links, which overlapping ones share
+  ReplacesRun,  // leaves the run for another, unless it is given a MEMBER
+  StatesGoal,   // says what a lab's task is to reach, and ends its reference solution
+  QualifiesTask,  // a declaration that belongs to the task right above it
+  Responds,       // a student's word to the lab, which does nothing to the cluster
 };
 
 class Traits {

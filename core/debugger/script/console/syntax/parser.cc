@@ -259,4 +259,11 @@ std::optional<CommandBody> nested_command(const CommandBody& body) {
   return inner ? std::optional(inner->body) : std::nullopt;
 }
 
+CommandBody without_quietly(const CommandBody& body) {
+  const Arguments* quietly = arguments_of(body, "quietly");
+  if (quietly == nullptr) return body;
+  const auto inner = parse_command_text("", quietly->text("TEXT"));
+  return inner ? without_quietly(inner->body) : body;
+}
+
 }  // namespace orrery::script

@@ -46,5 +46,7 @@ Result<Command> parse_command_text(std::string_view file, std::string_view text)
 
 // The first line that a command such as `repeat` runs, or nothing if `body` nests none.
 std::optional<CommandBody> nested_command(const CommandBody& body);
+// The command that a line with `quietly` runs. Any other command is returned as it is.
+CommandBody without_quietly(const CommandBody& body);
 
 }  // namespace orrery::script

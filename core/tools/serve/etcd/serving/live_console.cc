@@ -24,7 +24,8 @@ constexpr int kShutdownPollMs = 200;  // between checks for shutdown
 
 // Reports whether the command is available here: those that produce actions, now or later, and two that only inspect.
 bool is_understood(const script::CommandRow& row) {
-  return row.actions != nullptr || row.name == "show" || row.name == "print" || row.name == "when";
+  return row.actions != nullptr || row.is(script::Trait::Defers) || row.name == "show" ||
+         row.name == "print";
 }
 
 std::string help() {

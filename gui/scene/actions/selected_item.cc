@@ -13,6 +13,7 @@
 #include "proto/raftpb.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/command.h"
+#include "sim/external_node/dispatch.h"
 #include "sim/invariants/member_invariants.h"
 
 namespace orrery::scene {
@@ -137,8 +138,11 @@ bool choose_revision(SelectedItem& out, const Ref& ref) {
 bool choose_lane(SelectedItem& out, const Ref& ref) {
   set_member(out, ref.member);
   if (out.member == nullptr || out.member->program() != nullptr) return false;
-  if (ref.text == "read") out.select = server::Select::Read;
-  if (ref.text.starts_with("handler")) out.select = server::Select::Proposal;
+  for (const server::LaneId& lane : sim::member_lanes(*out.member)) {
+    if (server::to_text(lane) != ref.text) continue;
+    if (lane.kind == server::LaneKind::Read) out.select = server::Select::Read;
+    if (lane.kind == server::LaneKind::Handler) out.select = server::Select::Proposal;
+  }
   out.title = text("n{} {}", ref.member, ref.text);
   return out.select.has_value();
 }

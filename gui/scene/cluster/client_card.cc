@@ -51,13 +51,12 @@ std::vector<std::string> shorter_refusals(const Error& error) {
 
 // Alternatives to a command that is too long, longest first.
 std::vector<std::string> shorter_commands(const sim::World& world, const client::Call& call) {
-  const std::string line = request_line(call.line);
   if (const auto* txn = get_if<rpc::TxnRequest>(&call.request)) {
     if (txn->compare.empty()) return {"txn"};
+    const std::string line = request_line(call.line);
     return {std::string(until(line, " then ")), "txn on " + bytes_text(txn->compare.front().key)};
   }
-  const std::string label = narration::request_label(world, call.request);
-  return {label.ends_with("\u2026") ? line.substr(0, line.rfind(' ')) : label};
+  return {narration::request_label(world, call.request)};
 }
 
 CardLine outcome(const client::Call& call) {

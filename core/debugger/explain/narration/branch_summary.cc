@@ -61,13 +61,6 @@ Tone tone_of_response(const rpc::Response& response) {
   return txn != nullptr && !txn->succeeded ? Tone::Neutral : Tone::Safe;
 }
 
-// A bar has more room than a message, so it need not end in the middle of a word.
-std::string bar_label(const sim::World& world, const rpc::Request& request) {
-  const std::string label = request_label(world, request);
-  return label.ends_with("\u2026") ? cut(describe_request(world, request), kMaxLabelCharacters)
-                                   : label;
-}
-
 }  // namespace
 
 // After a branch switch, only the prefix that both branches share is kept.
@@ -188,7 +181,7 @@ void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client)
                       .from = ranks_.size(),
                       .to = 0,
                       .tone = Tone::Neutral,
-                      .label = bar_label(before, request)});
+                      .label = request_label(before, request)});
   };
   difference(was.open_calls(), is.open_calls(),
              [&](std::uint64_t number, const bool* then, const bool* now) {

@@ -23,11 +23,16 @@ inline constexpr std::string_view kGuidePanel = "lab";
 // On a small screen the Debugger shows one of these views large, and a panel with previews of them all.
 inline constexpr auto kPreviewedViews = std::to_array<std::string_view>(
     {"cluster", "raft-logs", "revisions", "watchers", "interval-tree"});
+// The items of these views keep their identity from step to step, so the web app animates their changes.
+inline constexpr auto kAnimatedViews = std::to_array<std::string_view>(
+    {"cluster", "raft-logs", "revisions", "watchers", "interval-tree", "storage"});
 inline constexpr std::string_view kPreviewsPanel = "previews";
 // The least room for all four views beside Scenario: the width of a window, and the height of a screen.
 // units: pixels
 inline constexpr int kWidthForFourViews = 1340;
 inline constexpr int kHeightForFourViews = 780;
+// In a cramped window, a layout with more stacks than this folds into tabs.
+inline constexpr int kMaxStacksWhenCramped = 3;
 
 struct LayoutNode {
   enum class Kind : std::uint8_t { Stack, Row, Column };

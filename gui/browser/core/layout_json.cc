@@ -76,6 +76,7 @@ Json layout_answer(PageSession& session, const Json& question) {
           {"focus", focus},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(layout.granularity))},
           {"no_cover", cover_json(gui::no_cover(layout, needs))},
+          {"max_stacks_when_cramped", gui::kMaxStacksWhenCramped},
           {"scenario_share", scenario.share},
           {"text_percent", layout.text_percent}};
 }

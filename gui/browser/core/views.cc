@@ -151,7 +151,8 @@ std::string picture_answer(PageSession& session, const Json& question) {
   if (name == gui::kPreviewsPanel) return json_of(draw_preview_column(session, question, measurer));
   const auto picture = draw_and_hold(session, question, measurer);
   if (!picture) return json_text(Json{{"error", text("there is no view {}", name)}});
-  const bool moves = question.value("moves", false) && take_next(name, *picture, session.stand());
+  const bool moves = std::ranges::count(gui::kAnimatedViews, name) > 0 &&
+                     take_next(name, *picture, session.stand());
   return json_of(*picture, moves);
 }
 

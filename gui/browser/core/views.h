@@ -10,9 +10,9 @@
 namespace orrery::browser {
 
 // Draws the picture for {"view": NAME, "width": W, "height": H, "percent": 100, "member": 1, "chosen": REF}. With
-// "pinned" (0 for none), the view chooses its member as in the window. With "moves", the picture is remembered and the
-// response says whether it differs from the previous one. The view "previews" also takes the name of the "large" view,
-// and the "large_width" and "large_height" of its place.
+// "pinned" (0 for none), the view chooses its member as in the window. The picture of an animated view is
+// remembered, and "moves" in the response says that it differs from the previous one. The view "previews" also takes
+// the name of the "large" view, and the "large_width" and "large_height" of its place.
 std::string picture_answer(PageSession& session, const nlohmann::json& question);
 
 // Returns the animation frame at "share" between the last two remembered pictures of "view", by default the latest.

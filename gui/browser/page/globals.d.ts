@@ -60,7 +60,7 @@ interface Picture {
 interface ViewRow { name: string; title: string; help: string; of_one: boolean }
 interface LayoutNode { kind: 'stack' | 'row' | 'column'; share: number; panels: string[]; parts: LayoutNode[] }
 interface Layout { name: string; root: LayoutNode; host: string; focus: string; granularity: string; text_percent: number; no_cover: Cover;
-  scenario_share: number; has_program: boolean }
+  scenario_share: number; max_stacks_when_cramped: number; has_program: boolean }
 interface Cover { root: LayoutNode | null; answer: string; why_share: number; width_with_scenario: number; width_with_opened_scenario: number }
 interface Placement { folded: string[]; guest: string; room: string; offer: string; offered_panel: string; framed: string }
 interface OpenRun { id: number; name: string; edited: boolean; current: boolean; lab: boolean }

@@ -9,7 +9,6 @@
 const kSidePanels = ['lab', 'narration', 'why'];
 // Where the panels share one stack, the tabs of these lists come after those of the views.
 const kListPanels = ['breakpoints', 'pinned', 'next-steps'];
-const kMostStacksBelow1280 = 3;
 /** @type {Placement} */
 const kNoPlacement = { folded: [], guest: '', room: '', offer: '', offered_panel: '', framed: '' };
 /** @type {Cover} */
@@ -325,7 +324,7 @@ class PanelHost {
 
   /** @returns {LayoutNode} The layout with the user's additions, with tabs where it does not fit the window. */
   arranged() {
-    const { root, host, scenario_share: scenarioShare } = structuredClone(/** @type {Layout} */ (this.layout));
+    const { root, host, scenario_share: scenarioShare, max_stacks_when_cramped: maxStacks } = structuredClone(/** @type {Layout} */ (this.layout));
     /** @type {(panels: string[], share: number) => LayoutNode} */
     const stack = (panels, share) => ({ kind: 'stack', share, panels, parts: [] });
     const [own, side] = root.parts;
@@ -345,7 +344,7 @@ class PanelHost {
     }
     const lines = this.showsScenario ? [stack(['scenario'], main.share * scenarioShare)] : [];
     if (this.isMaximized || !classList.contains('wide')) return folded({ ...root, parts: [main, side, ...lines] });
-    const fits = classList.contains('roomy') || names.includes('previews') || stacks.length + Math.sign(side.panels.length) <= kMostStacksBelow1280;
+    const fits = classList.contains('roomy') || names.includes('previews') || stacks.length + Math.sign(side.panels.length) <= maxStacks;
     const shown = fits ? main : folded(main);
     // Why? has a column at the left, unless the lab guide or a shared run's narration has one already.
     if (String(side.panels) === 'why') return { ...root, parts: [...lines, stack(['why'], main.share * cover.why_share), shown] };

@@ -4,9 +4,6 @@
 /* exported ItemMenu, PicturePanel, PreviewsPanel */
 'use strict';
 
-// Their items keep their identity from step to step.
-const kMovingViews = ['cluster', 'raft-logs', 'revisions', 'watchers', 'interval-tree', 'storage'];
-
 // A tab that is hidden meanwhile has no next frame.
 const kLongestFrameMillis = 100;
 
@@ -58,7 +55,7 @@ class PicturePanel extends Panel {
   get isAtRest() { return !this.body.matches(':hover, :focus-within'); }
 
   /** @returns {object} What the core needs for this panel's picture alone. */
-  get ownQuestion() { return { moves: kMovingViews.includes(this.name) }; }
+  get ownQuestion() { return {}; }
 
   /** @param {PanelsAnswer} answer */
   refresh(answer) {

@@ -249,6 +249,9 @@ void add_program(const client::Program& program, const CallIndex& calls, const R
     out.kind = ResultKind::Failed;
     out.error = program.lines.back().text;
     out.text = narration::describe_error({.code = Errc::Unavailable, .detail = out.error});
+    // What etcdctl writes to standard error before the error at which it exits.
+    constexpr std::string_view kFatal = "Error: ";
+    if (out.error.starts_with(kFatal)) out.fatal_error = out.text.substr(kFatal.size());
   }
   if (const auto* lock = get_if<client::LockHold>(&program.work))
     add_lock(program, *lock, calls, out);
@@ -257,6 +260,7 @@ void add_program(const client::Program& program, const CallIndex& calls, const R
     out.kind = ResultKind::LeaseLost;
   if (const std::string* other = witness.other_holder(program.name)) {
     out.kind = ResultKind::TwoHolders;
+    out.other_holder = *other;
     out.text = text("holds it at the same time as {}", *other);
   }
   out.content = digest_of(out.text);
@@ -330,13 +334,10 @@ std::string predicate_of(const ClientResult& result) {
     case ResultKind::Canceled: return text("is canceled ({})", result.error);
     case ResultKind::Stale: return success + ", which is stale";
     case ResultKind::LeaseLost:
-      if (result.text.starts_with("Error: ")) {
-        return text("fails ({}), and its lease has expired",
-                    result.text.substr(result.text.find(' ') + 1));
-      }
+      if (!result.fatal_error.empty())
+        return text("fails ({}), and its lease has expired", result.fatal_error);
       return success + ", but its lease has expired";
-    case ResultKind::TwoHolders:
-      return "holds the lock" + result.text.substr(result.text.find(" at "));
+    case ResultKind::TwoHolders: return "holds the lock at the same time as " + result.other_holder;
     case ResultKind::Ok:
     case ResultKind::RepeatedEvent:
     case ResultKind::MissedEvent: break;

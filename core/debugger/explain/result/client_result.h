@@ -41,6 +41,9 @@ struct ClientResult {
   bool is_negative =
       false;  // it found no key or no lease, its compare failed, or it waits for a lock
   bool is_read = false;
+  // -- of a program
+  std::string fatal_error = {};   // the error at which it exited, without etcdctl's prefix
+  std::string other_holder = {};  // of its lock, at the same time
 
   bool is_bad() const { return kind >= Kind::LeaseLost; }
   friend bool operator==(const ClientResult&, const ClientResult&) = default;

@@ -52,7 +52,7 @@ export class Browser {
 
   async reload() {
     this.doing = 'reload';
-    await this.ask('delete document.body.dataset.ready; void setTimeout(() => location.reload())');
+    await this.ask('delete document.body.dataset.ready, void setTimeout(() => location.reload())');
     // A query that meets the navigation fails or is never answered.
     await wait(2000);
     await this.until('document.body?.dataset.ready === "yes"');

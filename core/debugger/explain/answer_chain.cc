@@ -203,6 +203,9 @@ class ChainBuilder {
     if (!what.is_fault && known == untested_.links.end() - 1 && link.about.client != 0) {
       link.sentence = text("c{} runs {}.", link.about.client, what.name);
     }
+    if (std::string links = degraded_links_sentence(timeline_, what);
+        !links.empty() && known == untested_.links.end() - 1)
+      link.sentence = std::move(links);
     if (!what.is_fault && what.steps.size() == 1)
       link.label = command_label(what.name.substr(1, what.name.size() - 2));
     if (interrupts_compaction(link.step)) link.sentence += " Its compaction is unfinished.";
@@ -423,19 +426,38 @@ void use_plain_names(sim::Timeline& timeline, WhyAnswer& answer) {
   if (answer.first_difference) rename(answer.first_difference->sentence);
 }
 
-// If any two of three crashes take the quorum, the third one is as much a cause as those that were named. And a line
-// that is repeated later is a cause here, though its twin does the same once it is left out.
+// If any two of three crashes take the quorum, the third one is as much a cause as those that were named.
 std::string note_on_cleared(const std::vector<Intervention>& cleared,
                             const FaultComparison& comparison) {
-  const auto has_twin = [](const Intervention& one) { return !one.place.empty(); };
-  if (!comparison.with_role(FaultRole::Substitute).empty() ||
-      std::ranges::any_of(cleared, has_twin))
+  if (comparison.has_groups())
+    return text("The outcome is the same without {}, which were left out in groups.",
+                listed(cleared));
+  if (!comparison.substitutes().empty())
     return text("The outcome is also the same without {}.", listed(cleared));
   return text("Not a cause: {}. The outcome is the same without {}.", listed(cleared),
               plural(cleared.size(), "it", "any one of them"));
 }
 
-void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
+// The opening describes the state, with every fault that was in force. To call one of those no cause would seem to
+// contradict it.
+void add_notes_on_cleared(WhyAnswer& answer, const WhyAnswer& untested,
+                          std::vector<Intervention> cleared, const FaultComparison& comparison) {
+  const auto others = std::ranges::stable_partition(cleared, [&](const Intervention& one) {
+    return one.is_fault && answer.sentence.starts_with(untested.sentence) &&
+           leads_to_any(untested, {one}) && !comparison.has_groups();
+  });
+  if (others.begin() != cleared.begin()) {
+    const std::vector<Intervention> named(cleared.begin(), others.begin());
+    answer.notes.push_back(
+        as_sentence(text("{} played a part in this run, but the outcome is the same without {}.",
+                         listed(named), plural(named.size(), "it", "any one of them"))));
+  }
+  if (!others.empty())
+    answer.notes.push_back(note_on_cleared({others.begin(), others.end()}, comparison));
+}
+
+void add_notes_on_faults(WhyAnswer& answer, const WhyAnswer& untested,
+                         const CauseFindings& findings) {
   std::vector<Intervention> cleared = findings.faults.non_causes;
   for (const Intervention& one : findings.commands.non_causes) {
     const auto is_its = [&](const WhyLink& link) { return one.has_step(link.step); };
@@ -448,6 +470,11 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
   if (const std::string others = verdict_on_others(findings.comparison);
       has_verdicts && !others.empty())
     answer.notes.push_back(others);
+  // An idle line has no step, and so no link that could name it.
+  const FaultComparison& comparison = findings.comparison;
+  if (!has_verdicts && !comparison.stand_ins.empty() &&
+      comparison.with_role(FaultRole::Substitute).empty())
+    answer.notes.push_back(verdict_on_substitutes(comparison));
   // An outcome that is about to come counts as the same, but is not quite.
   for (const ComparedFault& one : findings.comparison.with_role(FaultRole::Irrelevant)) {
     if (!can_come_late(answer.question.outcome) ||
@@ -457,9 +484,14 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
     std::erase_if(cleared,
                   [&](const Intervention& other) { return other.steps == one.what.steps; });
   }
-  if (!cleared.empty() && !has_verdicts) {
-    answer.notes.push_back(note_on_cleared(cleared, findings.comparison));
+  if (!has_verdicts) add_notes_on_cleared(answer, untested, std::move(cleared), comparison);
+  if (!findings.faults.untested.empty() && !has_verdicts) {
+    answer.notes.push_back(
+        text("The replays did not decide about {}.", listed(findings.faults.untested)));
   }
+}
+
+void add_notes_on_violations(WhyAnswer& answer, const CauseFindings& findings) {
   if (const auto& first = findings.first_violation) {
     answer.notes.push_back(text(
         "The same flaw first violates {} at step {}, before the execution that does the damage.",
@@ -470,15 +502,22 @@ void add_notes(WhyAnswer& answer, const CauseFindings& findings) {
         text("{} is violated at step {} even with this fix; `why {}` explains that.",
              narration::invariant_text(one.what.invariant), one.step, one.step));
   }
-  if (!findings.faults.untested.empty() && !has_verdicts) {
-    answer.notes.push_back(
-        text("The replays did not decide about {}.", listed(findings.faults.untested)));
-  }
   if (findings.faulty && !findings.violations.empty() && !has_client_noticed(findings) &&
       !ends_in_panic(findings)) {
     answer.notes.emplace_back(
         "No client has noticed yet: each got the same results as in the run with the fix.");
   }
+}
+
+// The untested answer can know more than the story, such as whether a write may still take effect.
+void add_unsaid_facts(WhyAnswer& answer, std::string_view untested) {
+  std::vector<std::string> facts;
+  while (!untested.empty()) {
+    const std::string_view fact = first_sentence_of(untested);
+    untested.remove_prefix(std::min(untested.size(), fact.size() + 1));
+    if (!answer.sentence.contains(fact)) facts.emplace_back(fact);
+  }
+  if (!facts.empty()) answer.notes.insert(answer.notes.begin(), joined(facts, " "));
 }
 
 // A line's result can be wider than the question that its state suggested.
@@ -503,8 +542,8 @@ void add_comparison(WhyAnswer& answer, const CauseFindings& findings) {
   const FaultComparison& comparison = findings.comparison;
   answer.result = shown(get<ResultOutcome>(answer.question.outcome).result);
   for (const ComparedFault& one : comparison.faults) {
-    answer.faults.push_back(
-        {one.what.step(), one.what.name, one.what.line, one.role, shown(one.without.result)});
+    answer.faults.push_back({one.what.step(), one.what.name, one.what.line, one.role,
+                             one.is_of_group ? "" : shown(one.without.result)});
   }
   if (comparison.without_all) answer.result_without_faults = shown(comparison.without_all->result);
   answer.verdicts = further_verdicts(comparison);
@@ -576,7 +615,7 @@ std::vector<WhatIfOffer> what_if_offers(const sim::Timeline& timeline,
 }
 
 WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFindings& findings) {
-  const std::string direct = answer.sentence;
+  const WhyAnswer untested = answer;
   const bool is_refuted = leads_to_any(answer, findings.faults.non_causes);
   answer.sentence =
       tested_short_answer(answer, findings, timeline.world_at(answer.question.position));
@@ -590,10 +629,11 @@ WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFin
     (findings.faulty->flaw.is_rule ? answer.rule : answer.bug) = findings.faulty->flaw.name();
     answer.first_difference = findings.faulty->difference;
   }
-  add_notes(answer, findings);
+  add_notes_on_faults(answer, untested, findings);
+  add_notes_on_violations(answer, findings);
   if (asked != nullptr) add_comparison(answer, findings);
   if (!answer.stories.empty() && !findings.faulty && !is_refuted)
-    answer.notes.insert(answer.notes.begin(), direct);
+    add_unsaid_facts(answer, untested.sentence);
   use_plain_names(timeline, answer);
   return answer;
 }

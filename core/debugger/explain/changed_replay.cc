@@ -97,10 +97,10 @@ CheckedWorld starting_state(const ReplaySource& source, const RunChange& change)
 }  // namespace
 
 std::size_t RunChange::first_step() const {
-  if (seed) return 1;
   std::size_t first = omitted.empty() ? SIZE_MAX : omitted.front();
   if (!fixed.empty()) first = std::min(first, fixed_from);
-  return remedy.step == 0 ? first : std::min(first, remedy.step);
+  if (remedy.step != 0) first = std::min(first, remedy.step);
+  return seed || first == SIZE_MAX ? 1 : first;
 }
 
 ChangedReplay::ChangedReplay(const ReplaySource& source, RunChange change, std::size_t end,
@@ -111,12 +111,12 @@ ChangedReplay::ChangedReplay(const ReplaySource& source, RunChange change, std::
       programs_(std::move(programs)),
       edit_(edit_for(source, change_, end)),
       state_(starting_state(source, change_)),
-      is_in_step_(!change_.seed),
-      goes_by_clock_(change_.seed.has_value()),
       steps_left_(4 * end +
                   (world().config().program.empty() ? kMaxExtraSteps : kMaxExtraProgramSteps)) {
-  begin_before(edit_ ? source.scenario()->lines()[edit_->begin()->first].steps.begin + 1
-                     : change_.first_step());
+  has_failed_ = change_.seed && !edit_;
+  begin_before(edit_ && !change_.seed
+                   ? source.scenario()->lines()[edit_->begin()->first].steps.begin + 1
+                   : change_.first_step());
 }
 
 void ChangedReplay::begin_before(std::size_t step) {
@@ -333,11 +333,7 @@ std::optional<sim::Action> ChangedReplay::counterpart_of(const sim::Action& acti
     return on_like_message(world(), *one, object);
   }
   if (const auto* submit = get_if<sim::Submit>(&action)) return with_recorded_lease(*submit);
-  if (next_ < change_.fixed_from) return action;
-  const auto* set = get_if<sim::SetRule>(&action);
-  const auto is_set = [&](Flaw flaw) { return flaw.is_rule && flaw.rule() == set->rule; };
-  if (set != nullptr && std::ranges::any_of(change_.fixed, is_set)) return std::nullopt;
-  return without_flaws(action, change_.fixed);
+  return next_ < change_.fixed_from ? action : without_flaws(action, change_.fixed);
 }
 
 // A member derives a lease's ID from its request counter, and the later commands name the recorded one.

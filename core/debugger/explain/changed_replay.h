@@ -1,14 +1,14 @@
 // ChangedReplay is the experiment behind every answer: the run with some faults or commands left out, with a flaw
 // fixed, or with a remedy. Why?, What if?, `without` and the remedies all read the other run from here.
 //
-// If the change is an edit of the scenario (scenario_edit.h), the replay is the run of the edited lines. A fix, a lab
-// and a student's program have no such lines, and their replay follows the recorded steps instead.
+// If the change is an edit of the scenario (scenario_edit.h), the replay is the run of the edited lines. A lab and a
+// student's program have no such lines, and their replay follows the recorded steps instead.
 //
 // After the change, message numbers and due times drift, so a recorded action cannot simply be performed again. Running
 // the default schedule and injecting the faults by the clock would not do either: a crash between two phases of one
 // commit would miss its moment. So the replay performs the event of the same channel, lane or timer if that is due at
-// about the same time, and skips the step otherwise. Events that the recording lacks run when they are due. With
-// another seed, and after a remedy's commands, the recorded order means nothing, so the replay does go by the clock.
+// about the same time, and skips the step otherwise. Events that the recording lacks run when they are due. After a
+// remedy's commands, the recorded order means nothing, so the replay does go by the clock.
 //   invariant: without a change, the actions are exactly the recorded ones.
 //   in: changed_replay.cc, changed_replay_lines.cc
 #pragma once
@@ -29,14 +29,14 @@
 namespace orrery::explain {
 
 struct RunChange {
-  std::vector<std::size_t> omitted = {};  // steps, ascending
+  std::vector<std::size_t> omitted = {};     // steps, ascending
+  std::vector<std::size_t> idle_lines = {};  // faults that took no step, and are left out too
   std::vector<Flaw> fixed = {};
   std::size_t fixed_from = 0;  // the first step that runs with the fix
   RemedyChange remedy = {};
-  // The run starts over with this seed, and so with other random timeouts. requires: it began with a new world
+  // The lines are played with this seed, and so with other random timeouts. Without lines, the replay fails.
   std::optional<std::uint64_t> seed = {};
 
-  // requires: something is changed
   std::size_t first_step() const;
 
   friend auto operator<=>(const RunChange&, const RunChange&) = default;
@@ -157,8 +157,8 @@ class ChangedReplay {
   std::size_t fixes_done_ = 0;
   bool has_set_flags_ = false;
   std::int64_t drift_ = 0;  // how much later than in the recording the last matched step ran
-  bool is_in_step_;         // the last recorded event had a counterpart
-  bool goes_by_clock_;
+  bool is_in_step_ = true;  // the last recorded event had a counterpart
+  bool goes_by_clock_ = false;
   std::optional<InsertedCalls> inserted_;
   std::int64_t delay_ = 0;
   std::size_t steps_left_;

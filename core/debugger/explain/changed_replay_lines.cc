@@ -22,9 +22,11 @@ std::size_t first_started_after(const StartedWorks& all, std::size_t position) {
       indexes.begin());
 }
 
-// Whether it injects a fault, repairs one or sends a command, as opposed to letting time pass.
+// Whether it injects a fault, repairs one or sends a command, as opposed to letting time pass. A fix has no
+// counterpart in the run.
 bool is_act_of_line(const sim::Action& action) {
-  return narration::is_act_of_people(action) && !holds_alternative<sim::Wait>(action);
+  return narration::is_act_of_people(action) && !holds_alternative<sim::Wait>(action) &&
+         !holds_alternative<sim::FixBug>(action) && !holds_alternative<sim::SetRule>(action);
 }
 
 Nanos time_of_action(const sim::World& world, const sim::Action& action) {
@@ -50,11 +52,12 @@ bool ChangedReplay::prepares_lines() {
   EditedRun& control = scenario.unedited();
   if (control.has_failed()) {
     edit_.reset();
+    has_failed_ = change_.seed.has_value();
     begin_before(change_.first_step());
   } else if (control.next_line() <= last_line_with(scenario, line_at(scenario, end_))) {
     control.play_line();
   } else if (!lines_) {
-    lines_ = scenario.edited(*edit_);
+    lines_ = scenario.edited(*edit_, change_.seed);
   } else {
     return false;
   }

@@ -298,14 +298,15 @@ sim::World world_at_tip(sim::Timeline timeline) {
 
 Counterfactual counterfactual_of_fix(const RunChange& fix, const ChangedReplay& replay,
                                      std::string_view clause) {
+  BranchOfRun run = replay.branch();
   return {.title = "With the fix",
           .question = "What if it had been fixed?",
           .sentence = text("With the fix, {}.", clause),
           .outcome = std::string(clause),
           .command = text("without {} --fix={} --to-end", fix.fixed_from, names_of(fix.fixed)),
           .branch = text("fixed-{}", fix.fixed_from),
-          .fork = fix.fixed_from - 1,
-          .actions = replay.branch().actions};
+          .fork = run.fork,
+          .actions = std::move(run.actions)};
 }
 
 Counterfactual counterfactual_without(const Intervention& left_out, BranchOfRun run,

@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <ranges>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "base/assert.h"
 #include "base/switches/bugs.h"
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
+#include "explain/intervention.h"
 #include "explain/narration/condition_text.h"
 #include "explain/state_difference.h"
 #include "explain/state_names.h"
@@ -143,6 +145,31 @@ std::size_t faulty_proposal_before(const ReplaySource& source, const RunChange& 
   return fix.fixed_from;
 }
 
+// 0 if the replay is yet to run.
+std::ptrdiff_t count_faults_with(Trials& trials, const ReplaySource& source, const RunChange& fix) {
+  const ChangedReplay* replay = trials.whole_replay(fix);
+  if (replay == nullptr) return 0;
+  const BranchOfRun run = replay->branch();
+  std::ptrdiff_t out = std::ranges::count_if(run.actions, is_injected_fault);
+  for (std::size_t step = 1; step <= run.fork; ++step)
+    out += is_injected_fault(source.timeline().action_before(step)) ? 1 : 0;
+  return out;
+}
+
+// A fix that begins in the middle of an operation can skip the point at which a crash was to strike. It then helps
+// only by losing that fault. Returns the last of the steps from which the fix keeps as many as from the first.
+std::size_t last_start_with_all_faults(Trials& trials, const ReplaySource& source, RunChange fix,
+                                       std::span<const std::size_t> steps) {
+  constexpr std::size_t kMaxTries = 4;
+  fix.fixed_from = steps.front();
+  const std::ptrdiff_t all = count_faults_with(trials, source, fix);
+  for (const std::size_t step : steps | std::views::reverse | std::views::take(kMaxTries)) {
+    fix.fixed_from = step;
+    if (count_faults_with(trials, source, fix) >= all) return step;
+  }
+  return steps.back();
+}
+
 }  // namespace
 
 std::optional<RunChange> find_helpful_fix(Trials& trials, const ReplaySource& source) {
@@ -178,7 +205,8 @@ RunChange latest_helpful_fix(Trials& trials, const ReplaySource& source, RunChan
     fix.fixed_from = steps[middle];
     (is_different(trials.result_of(fix)) ? helps : is_too_late) = middle;
   }
-  fix.fixed_from = steps[helps];
+  fix.fixed_from =
+      last_start_with_all_faults(trials, source, fix, std::span(steps).first(helps + 1));
   if (!trials.is_pending()) fix.fixed_from = faulty_proposal_before(source, fix);
   return fix;
 }

@@ -12,8 +12,10 @@
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/narration.h"
 #include "explain/narration/plain_names.h"
+#include "explain/question/link.h"
 #include "explain/scenario_replays.h"
 #include "explain/trace/backward_search.h"
+#include "explain/trace/blocker.h"
 #include "sim/armed_crash.h"
 #include "sim/branches.h"
 #include "sim/fault_repairs.h"
@@ -226,7 +228,7 @@ bool repairs(const sim::Action& repair, const sim::Action& fault) {
     return repair == sim::Action(sim::SetClock{clock->member});
   if (const auto* pause = sim::submitted<client::PauseWatch>(fault)) {
     const auto* resume = sim::submitted<client::PauseWatch>(repair);
-    return resume != nullptr && resume->name == pause->name;
+    return resume != nullptr && !resume->paused && resume->name == pause->name;
   }
   const bool is_lasting =
       holds_alternative<sim::SetLink>(fault) || holds_alternative<sim::MemberFault>(fault);
@@ -263,12 +265,13 @@ void tell_twins_apart(std::vector<Intervention>& all, const ScenarioReplays* lin
   for (const ReplayedLine& line :
        lines != nullptr ? lines->lines() : std::span<const ReplayedLine>())
     ++counts[line.row.text];
-  for (const Intervention& one : all)
-    counts[one.name] += one.is_fault && one.line.text.empty() ? 1U : 0U;
+  for (const Intervention& one : all) counts[one.name] += one.is_fault ? 1U : 0U;
   for (Intervention& one : all) {
     if (!one.is_fault || counts[one.line.text.empty() ? one.name : one.line.text] < 2) continue;
-    one.place = one.line.text.empty() ? text(" at step {}", one.step())
-                                      : text(" in line {}", one.line.label);
+    // A request's flag can be a fault, as in `watch a --slow`.
+    const auto line = lines == nullptr ? std::nullopt : lines->line_of(one.step());
+    one.place = line ? text(" in line {}", lines->lines()[*line].row.label)
+                     : text(" at step {}", one.step());
   }
 }
 
@@ -280,6 +283,35 @@ std::size_t fault_ended_by(const sim::Timeline& timeline, std::size_t step) {
   return trace::last_action(timeline, step - 1, [&](const sim::Action& earlier) {
     return is_injected_fault(earlier) && repairs(repair, earlier);
   });
+}
+
+std::string degraded_links_sentence(sim::Timeline& timeline, const Intervention& fault) {
+  std::vector<trace::Blocker> links;
+  for (const std::size_t step : fault.steps) {
+    const sim::Action action = timeline.action_before(step);
+    const auto* set = get_if<sim::SetLink>(&action);
+    // Only latency and the loss between members have words.
+    if (set == nullptr || (set->quality.latency == Nanos(0) &&
+                           (set->quality.loss == 0 || set->from.kind != set->to.kind)))
+      return {};
+    links.push_back({.kind = trace::Blocker::Kind::DegradedLink, .at = set->from, .to = set->to});
+  }
+  if (links.size() < 2) return {};
+  // `link n1` degrades both directions of each of its links, which would make a long list.
+  const auto is_center = [&](const server::Address& one) {
+    return 2 * std::ranges::count(links, one, &trace::Blocker::at) == std::ssize(links) &&
+           2 * std::ranges::count(links, one, &trace::Blocker::to) == std::ssize(links);
+  };
+  const server::Address center = is_center(links.front().at) ? links.front().at : links.front().to;
+  const bool is_mutual =
+      is_center(center) && std::ranges::all_of(links, [&](const trace::Blocker& one) {
+        return std::ranges::contains(links,
+                                     trace::Blocker{.kind = one.kind, .at = one.to, .to = one.at});
+      });
+  if (is_mutual) std::erase_if(links, [&](const trace::Blocker& one) { return one.at != center; });
+  return as_sentence(
+      trace::blockers_text(timeline.world_at(fault.step()), links, trace::Tense::Present) +
+      (is_mutual ? ", in both directions" : ""));
 }
 
 bool Intervention::has_step(std::size_t step) const {

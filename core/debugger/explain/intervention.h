@@ -46,6 +46,8 @@ bool is_injected_fault(const sim::Action& action);
 bool is_intervention(const sim::Action& action);
 // "`crash n2 for 2s`", or "the crash of n2" if no line has injected it.
 std::string name_of(const Intervention& one);
+// Names all the links of a fault that degrades several, where a step's narration names one. Empty for any other fault.
+std::string degraded_links_sentence(sim::Timeline& timeline, const Intervention& fault);
 // If the action of this step is a restart, a heal or another repair, returns the step of its fault. Otherwise 0.
 std::size_t fault_ended_by(const sim::Timeline& timeline, std::size_t step);
 

@@ -6,6 +6,7 @@
 #include "explain/flag_spelling.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/question/world_facts.h"
+#include "explain/scenario_edit.h"
 #include "explain/trace/backward_search.h"
 #include "sim/world_lookups.h"
 
@@ -90,8 +91,10 @@ std::size_t RemedySearch::advance(std::size_t steps) {
     if (side_effects_) {
       if (auto worse = side_effects_->advance()) take_of_whole_run(*std::move(worse));
     } else if (purpose_ == Purpose::SeedControl || purpose_ == Purpose::SeedRemedy) {
-      ++seed_steps_;
-      if (const std::optional<RemedyResult> result = trial_->advance()) take_of_seed(*result);
+      const std::size_t so_far = played();
+      const std::optional<RemedyResult> result = trial_->advance();
+      seed_steps_ += std::max<std::size_t>(played() - so_far, 1);
+      if (result) take_of_seed(*result);
     } else if (std::optional<RemedyResult> result = trial_->advance()) {
       take(*std::move(result));
     }
@@ -348,7 +351,8 @@ void RemedySearch::end_values() {
 
 void RemedySearch::next_seed() {
   const Candidate& one = candidates_[at_];
-  const bool can_start_over = source_->checkpoint_before(0).second.world().steps() == 0;
+  const RunChange other{.omitted = goal_.later_steps, .remedy = one.change, .seed = 0};
+  const bool can_start_over = edit_for(*source_, other, source_->end()).has_value();
   if (!one.change.row->is_timed || !can_start_over || one.other_seeds == kWantedSeeds ||
       seeds_tried_ == kMaxSeedsTried || seed_steps_ > kMaxSeedSteps)
     return begin_candidate(at_ + 1);
@@ -389,6 +393,10 @@ Remedy RemedySearch::remedy_of(const Candidate& one) const {
   const client::Call* call = call_with(goal_.symptoms, world_);
   if (row.retries && value == 0 && call != nullptr && !narration::is_write(call->request))
     out.price = "The client waits longer for its result.";
+  // A longer timeout reads like the opposite of a remedy for having no leader, unless this says how it works.
+  if (row.bears_on == SymptomKind::LostLeader &&
+      holds_alternative<NoLeaderOutcome>(goal_.question.outcome))
+    out.price = "It keeps the old leader, so that no election is needed. " + out.price;
   const std::string further = row.further_price == nullptr ? "" : row.further_price(value);
   if (!further.empty()) out.price += " " + further;
   return out;

@@ -72,11 +72,10 @@ bool is_relief(const ResultOutcome& outcome, const result::ClientResult& now) {
          (!was_only_slow || now.latency < outcome.result.latency);
 }
 
-// The outcome is the loss itself, whenever it comes.
+// The outcome is the loss itself, whenever it comes. Having no leader is more: one who stays must also have a quorum.
 bool is_loss(const WhyOutcome& outcome) {
   return holds_alternative<LeaderChangedOutcome>(outcome) ||
          holds_alternative<NotLeaderOutcome>(outcome) ||
-         holds_alternative<NoLeaderOutcome>(outcome) ||
          holds_alternative<LeaseGoneOutcome>(outcome);
 }
 

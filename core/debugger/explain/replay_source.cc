@@ -75,6 +75,8 @@ sim::Action fix_of(Flaw flaw) {
 }
 
 sim::Action without_flaws(sim::Action action, const std::vector<Flaw>& flaws) {
+  if (auto* set = get_if<sim::SetRule>(&action))
+    set->on = set->on || std::ranges::contains(flaws, flaw_of(set->rule));
   std::optional<server::BugSet>* bugs = bugs_brought_by(action);
   if (bugs == nullptr || !*bugs) return action;
   for (const Flaw flaw : flaws) {

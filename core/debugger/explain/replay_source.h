@@ -36,7 +36,7 @@ struct Flaw {
 std::vector<Flaw> flaws_of(const sim::Timeline& timeline);
 // The action that ends the flaw on all members.
 sim::Action fix_of(Flaw flaw);
-// Takes the flaws out of a restart or join that would bring them back.
+// Takes the flaws out of a restart, a join or a rule's switch that would bring them back.
 sim::Action without_flaws(sim::Action action, const std::vector<Flaw>& flaws);
 // Makes the bugs that a restart or join brings report to the recorder too.
 sim::Action with_recorder(sim::Action action, switches::BugRecorder* recorder);

@@ -113,6 +113,7 @@ StoryRecord& EventRecorder::add(const Followed& one, Kind kind, Digest detail, s
   StoryRecord& out =
       add(kind, one.thing, detail, member, is_name ? sentence : as_sentence(sentence));
   out.is_of_subject = one.is_subject;
+  out.is_of_compaction = holds_alternative<rpc::CompactionRequest>(log_.at(one.no).request);
   return out;
 }
 

@@ -39,9 +39,23 @@ std::string reason_for_expiry(const trace::LeaseHistory& lease) {
   if (lease.renewals.empty())
     return text("no renewal reached the leader within its TTL of {} s", lease.ttl);
   const trace::LeaseHistory::Renewal& last = lease.renewals.back();
-  return text("its TTL of {} s ran out after {} at {}", lease.ttl,
-              last.by_election ? "a new leader had restarted it" : "its last renewal",
-              narration::time_text(last.when));
+  const std::string when = narration::time_text(last.when);
+  if (!last.by_election)
+    return text("its TTL of {} s ran out after its last renewal at {}", lease.ttl, when);
+  return text(
+      "its TTL of {} s and one election timeout ran out after a new leader had restarted it at {}",
+      lease.ttl, when);
+}
+
+// A sentence after a space, if the leader has counted the lease down. Its revocation can come much later.
+std::string deadline_sentence(const sim::World& world, LeaseId id) {
+  const std::uint32_t leader = sim::leader_number(world);
+  const lease::Lease* lease =
+      leader == 0 ? nullptr : world.member(leader).running().lessor.find(id);
+  if (lease == nullptr || !lease->expiry || *lease->expiry > world.clock_of(leader) ||
+      world.clock_of(leader) != world.now())
+    return {};
+  return text(" Its TTL ran out at {}.", narration::time_text(*lease->expiry));
 }
 
 }  // namespace
@@ -95,7 +109,7 @@ std::size_t EventRecorder::advance(std::size_t steps) {
     observe_leader();
     observe_requests(scene);
     for (std::size_t i = 0; !leases_.empty() && i < log_.leases().size(); ++i) {
-      if (leases_.contains(log_.leases()[i].id)) observe_lease(log_.leases()[i], i + 1);
+      if (leases_.contains(log_.leases()[i].id)) observe_lease(log_.leases()[i], i + 1, before);
     }
   }
   return done;
@@ -170,7 +184,8 @@ std::string EventRecorder::lease_name(LeaseId lease) const {
   return name;
 }
 
-void EventRecorder::observe_lease(const trace::LeaseHistory& lease, Digest thing) {
+void EventRecorder::observe_lease(const trace::LeaseHistory& lease, Digest thing,
+                                  const sim::World& before) {
   const std::uint32_t member = acting_member_;
   if (!lease.renewals.empty() && lease.renewals.back().step == step_) {
     const std::string name = log_.lease_names().name_of(lease.id);
@@ -186,7 +201,8 @@ void EventRecorder::observe_lease(const trace::LeaseHistory& lease, Digest thing
   StoryRecord& event =
       add(Kind::Expired, thing, 0, member,
           as_sentence(text("{} has expired, and is revoked{}", lease_name(lease.id),
-                           lease.deleted_keys > 0 ? " with its keys" : "")));
+                           lease.deleted_keys > 0 ? " with its keys" : "")) +
+              deadline_sentence(before, lease.id));
   event.clause = text("{} expired, because {}", lease_name(lease.id), reason_for_expiry(lease));
   event.is_of_subject = lease.id == own_lease_;
 }

@@ -34,6 +34,7 @@ struct StoryRecord {
   bool is_of_subject = false;
   bool is_setback = false;  // a call has failed, or a client has given up
   bool is_move = false;     // a client goes to another member
+  bool is_of_compaction = false;
 
   bool is_shared = false;  // the other run has it too
   bool is(Kind kind) const { return told.kind == kind; }
@@ -79,7 +80,7 @@ class EventRecorder {
   void observe_fault(const Scene& scene);
   void observe_leader();
   void observe_deposal(const Scene& scene);
-  void observe_lease(const trace::LeaseHistory& lease, Digest thing);
+  void observe_lease(const trace::LeaseHistory& lease, Digest thing, const sim::World& before);
   Digest thing_of(LeaseId lease) const;
   std::string lease_name(LeaseId lease) const;
 

@@ -29,9 +29,12 @@ class EditWriter {
         lines_(scenario_.lines().first(last_line_with(scenario_, line_at(scenario_, end)) + 1)) {}
 
   std::optional<ScenarioEdit> write(const RunChange& change) {
-    if (!leave_out(change.omitted) || !add_remedy(change.remedy) || edit_.empty()) return {};
+    if (!leave_out(change.omitted) || !add_remedy(change.remedy) || !add_fixes(change)) return {};
+    for (const std::size_t line : change.idle_lines) edit_.try_emplace(line);
+    if (edit_.empty() && !change.seed) return {};
     // After the edit, the messages and lanes that the user picked by hand are no longer there to pick.
-    const auto later = lines_.subspan(std::min(edit_.begin()->first, lines_.size()));
+    const auto later =
+        lines_.subspan(change.seed ? 0 : std::min(edit_.begin()->first, lines_.size()));
     if (later.empty() || std::ranges::any_of(later, &ReplayedLine::picks_event)) return {};
     return std::move(edit_);
   }
@@ -77,6 +80,35 @@ class EditWriter {
   void add_before(std::size_t line, const std::vector<std::string>& added) {
     std::vector<std::string>& texts = texts_of(line);
     texts.insert(texts.begin(), added.begin(), added.end());
+  }
+
+  // A fix in the middle of a line waits for its step.
+  bool add_fixes(const RunChange& change) {
+    if (change.fixed.empty()) return true;
+    const std::size_t line = line_at(scenario_, change.fixed_from);
+    if (line >= lines_.size() || edit_.contains(line) || returns_later(change)) return false;
+    // The end of a timed fault, such as a restart, comes before a `when` that is due with it.
+    std::size_t position = change.fixed_from - 1;
+    while (position > lines_[line].steps.begin &&
+           narration::is_act_of_people(run_.action_before(position + 1)))
+      --position;
+    const std::string wait =
+        position == lines_[line].steps.begin ? "" : text("when steps >= {} ", position);
+    std::vector<std::string> added;
+    added.reserve(change.fixed.size());
+    for (const Flaw flaw : change.fixed)
+      added.push_back(text("{}perform {}", wait, sim::to_text(fix_of(flaw))));
+    add_before(line, added);
+    return true;
+  }
+
+  // Whether a later line turns the rule off again, or starts a member with the bug.
+  bool returns_later(const RunChange& change) const {
+    return std::ranges::any_of(steps_in({change.fixed_from - 1, lines_.back().steps.end}),
+                               [&](std::size_t step) {
+                                 const sim::Action action = run_.action_before(step);
+                                 return without_flaws(action, change.fixed) != action;
+                               });
   }
 
   bool add_remedy(const RemedyChange& remedy) {
@@ -180,7 +212,7 @@ std::size_t last_line_with(const ScenarioReplays& scenario, std::size_t line) {
 
 std::optional<ScenarioEdit> edit_for(const ReplaySource& source, const RunChange& change,
                                      std::size_t end) {
-  if (source.scenario() == nullptr || change.seed || !change.fixed.empty()) return std::nullopt;
+  if (source.scenario() == nullptr) return std::nullopt;
   return EditWriter(source, end).write(change);
 }
 

@@ -15,7 +15,7 @@ std::size_t line_at(const ScenarioReplays& scenario, std::size_t step);
 std::size_t last_line_with(const ScenarioReplays& scenario, std::size_t line);
 
 // The edit for a replay up to position `end`. A line that only ends a fault goes with that fault. Returns nothing if no
-// edit says the same: for a fix or another seed, for a part of a line, or in a run without a scenario.
+// edit says the same: for a part of a line, before a step that was picked by hand, or in a run without a scenario.
 std::optional<ScenarioEdit> edit_for(const ReplaySource& source, const RunChange& change,
                                      std::size_t end);
 

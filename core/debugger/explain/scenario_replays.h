@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
@@ -33,6 +34,7 @@ struct ReplayedLine {
   LineSteps steps = {};
   // Where its faults and commands are. A `when` has them among the steps of a later line, and a wait has none.
   LineSteps acts = {};
+  Nanos period = {};  // as in `crash n1 for 2s`
   bool is_fault = false;
   bool picks_event = false;  // it delivers a message or runs a lane by hand
 };
@@ -82,8 +84,10 @@ class ScenarioReplays {
 
   // The control: the lines as they are. It fails unless they give exactly the recorded steps.
   virtual EditedRun& unedited() = 0;
-  // It must not outlive this object, and is never compared. requires: unedited() has played the first edited line
-  virtual std::shared_ptr<EditedRun> edited(ScenarioEdit edit) = 0;
+  // It must not outlive this object, and is never compared. With a seed, it starts from the first line.
+  // requires: unedited() has played the first edited line
+  virtual std::shared_ptr<EditedRun> edited(ScenarioEdit edit,
+                                            std::optional<std::uint64_t> seed) = 0;
 
   // A line is played in one piece, which this callback can cancel. It is not asked again once it has.
   virtual void set_progress(ProgressCallback progress_callback) = 0;

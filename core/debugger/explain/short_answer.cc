@@ -168,7 +168,9 @@ std::string answer_about_thing(const WhyAnswer& untested, const CauseFindings& f
   const bool is_confirmed = std::ranges::any_of(triggers, is_known, &TestedTrigger::what);
   const auto cleared = std::ranges::find_if(findings.faults.non_causes, is_known);
   const bool is_refuted = !is_confirmed && cleared != findings.faults.non_causes.end();
-  const std::string mechanism = is_refuted ? untested.links.back().sentence : untested.sentence;
+  // How a lease is counted down explains it, whichever fault is behind that.
+  const bool is_misleading = is_refuted && untested.question.involved.leases.empty();
+  const std::string mechanism = is_misleading ? untested.links.back().sentence : untested.sentence;
   if (findings.faulty)
     return text("{} {}", first_sentence_of(mechanism), flaw_sentence(*findings.faulty));
   // The reason for a panic is about Raft or the store, and names no fault.
@@ -181,9 +183,7 @@ std::string answer_about_thing(const WhyAnswer& untested, const CauseFindings& f
   }
   if (is_confirmed) return mechanism;
   if (!triggers.empty()) return text("{} {}", mechanism, verdict_on_causes(findings.comparison));
-  return is_refuted
-             ? text("{} The outcome is the same without {}.", untested.sentence, name_of(*cleared))
-             : mechanism;
+  return untested.sentence;
 }
 
 }  // namespace

@@ -195,6 +195,8 @@ class StoryTeller {
       const auto is_its_effect = [&](const StoryRecord& other) {
         return other.is(EventKind::TookEffect) && other.thing == one.thing;
       };
+      // A compaction adds no event, so its failure can only have kept a watch from being canceled.
+      if (one.is_of_compaction && setting_.other.result.kind != GotKind::Canceled) return false;
       const StoryRecord* elsewhere =
           one.is(EventKind::Ended) && one.is_setback ? first_of(there_, is_its_effect) : nullptr;
       return elsewhere != nullptr && !elsewhere->is_shared && !one.is_of_subject;
@@ -489,12 +491,18 @@ class StoryTeller {
   }
 
   // A sentence after a space, if the fault has ended by the time of the result.
-  std::string recovery_from(const Intervention& fault) const {
+  std::string recovery_from(const Intervention& fault, Nanos period) const {
+    constexpr Nanos kSameMoment = millis(100);
     for (std::size_t step = result_.here->step; step > fault.step(); --step) {
       const sim::Action action = timeline_.action_before(step);
       if (!narration::is_act_of_people(action) || !fault.has_step(fault_ended_by(timeline_, step)))
         continue;
       const Nanos length(timeline_.world_at(step).now() - timeline_.world_at(fault.step()).now());
+      if (period != Nanos(0) && length > period + kSameMoment.value()) {
+        return text(" A later fault overlaps it, so it is over only at {}, and not after {}.",
+                    narration::time_text(timeline_.world_at(step).now()),
+                    narration::time_text(period));
+      }
       const std::string when =
           length < millis(1) ? "at once" : narration::time_text(length) + " later";
       if (const auto* restart = get_if<sim::Restart>(&action))
@@ -511,7 +519,7 @@ class StoryTeller {
       rows_.push_back({.there = event->told});
   }
 
-  void add_fault(const Intervention& fault) {
+  void add_fault(const Intervention& fault, Nanos period) {
     RunEvents parts = here_;
     std::erase_if(parts, [&](const StoryRecord& one) {
       return !one.is(EventKind::Fault) || !fault.has_step(one.told.step);
@@ -527,11 +535,15 @@ class StoryTeller {
       if (holds_alternative<sim::Crash>(timeline_.action_before(one.told.step)))
         row.here->sentence = text("{} {}", one.told.sentence, row.here->sentence);
     }
+    if (std::string links = degraded_links_sentence(timeline_, fault); !links.empty()) {
+      if (row.is_shared) row.there->sentence = links;
+      row.here->sentence = std::move(links);
+    }
     const bool ends_quorum = has_connected_majority(timeline_.world_at(fault.steps.front() - 1)) &&
                              !has_connected_majority(timeline_.world_at(fault.step()));
     if (ends_quorum && !row.is_shared && timeline_.world().member_count() > 1)
       row.here->sentence += text(" That leaves {}.", no_quorum_since(fault.step()));
-    row.here->sentence += recovery_from(fault);
+    row.here->sentence += recovery_from(fault, period);
     rows_.push_back(std::move(row));
   }
 
@@ -541,7 +553,8 @@ class StoryTeller {
     std::ranges::stable_partition(causes, [&](const ComparedFault& one) {
       return std::ranges::binary_search(setting_.omitted, one.what.step());
     });
-    for (const ComparedFault& one : causes | std::views::take(kMaxFaultRows)) add_fault(one.what);
+    for (const ComparedFault& one : causes | std::views::take(kMaxFaultRows))
+      add_fault(one.what, one.period);
   }
 
   void add_faulty_line(const WhyLink& link) {

@@ -166,8 +166,8 @@ std::optional<OutcomeCheck> Trial::read_outcome() {
   if (!is_over && ++steps_after_ % kStepsBetweenChecks != 0) return std::nullopt;
   OutcomeCheck check = check_in_replay(goal_.question, replay_);
   if (!is_over && !is_different(check)) return std::nullopt;
-  check.since = last_without_.value_or(Nanos(0));
-  check.delay = delay_then_;
+  if (last_without_) check.changes_at = *last_without_;
+  check.delay = last_without_ ? delay_then_ : replay_.delay();
   return check;
 }
 
@@ -226,7 +226,7 @@ void Trials::take_control(OutcomeCheck check) {
 
 OutcomeCheck Trials::result_of(const RunChange& change) {
   if (!is_same(control())) return unknown_outcome();
-  if (change.omitted.empty() && change.fixed.empty()) return *control_;
+  if (change == RunChange()) return *control_;
   if (const auto known = results_.find(change); known != results_.end()) return known->second;
   if (!is_pending() && steps_ < limit_) {
     pending_ = change;

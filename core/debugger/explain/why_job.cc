@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <optional>
 #include <ranges>
 #include <utility>
@@ -117,6 +116,7 @@ struct WhyJob::Work {
   ResultOutcome* result_in_question() { return get_if<ResultOutcome>(&answer.question.outcome); }
   bool fails_control();
   void complete(ResultOutcome& outcome);
+  std::size_t end_of_causes();
   void list_interventions();
   // Each stage is tried again whenever a trial has ended, and keeps its results once it leaves no trial pending.
   void try_stage();
@@ -126,7 +126,6 @@ struct WhyJob::Work {
   void move_first_violation(const FaultyExecution& faulty);
   void find_effect();
   void test_faults();
-  void time_fault(ComparedFault& fault);
   void begin_stories();
   void tell_stories();
   void test_commands();
@@ -268,10 +267,14 @@ void WhyJob::Work::complete(ResultOutcome& outcome) {
   }
 }
 
+std::size_t WhyJob::Work::end_of_causes() {
+  return result_in_question() != nullptr ? end_of_question(answer.question)
+                                         : trials->goal().question.position;
+}
+
 void WhyJob::Work::list_interventions() {
-  const std::size_t end = result_in_question() != nullptr ? end_of_question(answer.question)
-                                                          : trials->goal().question.position;
-  const std::vector<Intervention> all = interventions_of(timeline, end, options.scenario.get());
+  const std::vector<Intervention> all =
+      interventions_of(timeline, end_of_causes(), options.scenario.get());
   for (Intervention& one : with_series_merged(timeline, all, suspects()))
     (one.is_fault ? faults : commands).push_back(std::move(one));
 }
@@ -397,34 +400,8 @@ void WhyJob::Work::move_first_violation(const FaultyExecution& faulty) {
 }
 
 void WhyJob::Work::test_faults() {
-  findings.comparison = compare_faults(*trials, faults);
-  for (ComparedFault& one : findings.comparison.faults) {
-    if (one.role == FaultRole::Irrelevant) time_fault(one);
-  }
-  findings.comparison.control = trials->control();
+  findings.comparison = compare_faults(*trials, faults, options.scenario.get(), end_of_causes());
   findings.faults = as_triggers(findings.comparison);
-}
-
-// A fault that moves the end of a lease or a key is a cause of that, although the end comes without it too.
-void WhyJob::Work::time_fault(ComparedFault& fault) {
-  // Leaving out any fault can shift a timer of the lessor, which runs every 500 ms.
-  constexpr Nanos kLeastShift = seconds(1);
-  const WhyQuestion& question = answer.question;
-  OutcomeCheck& check = fault.without;
-  const OutcomeCheck control = trials->control();
-  if (holds_alternative<LeaseAliveOutcome>(question.outcome) && check.clause != control.clause)
-    fault.role = FaultRole::Needed;
-  if (!can_come_late(question.outcome) || check.since == Nanos(0)) return;
-  const std::int64_t shift = control.since - check.since;
-  // A fault that holds up an earlier line delays everything after it, which says nothing about this outcome.
-  if (control.since == Nanos(0) || std::abs(shift) < kLeastShift.value() ||
-      std::abs(shift + check.delay) < kLeastShift.value())
-    return;
-  fault.role = FaultRole::Needed;
-  if (check.clause != control.clause) return;  // it has yet to come
-  check.clause +=
-      text(" about {} s {}", (std::abs(shift) + millis(500).value()) / seconds(1).value(),
-           shift > 0 ? "earlier" : "later");
 }
 
 void WhyJob::Work::begin_stories() {
@@ -440,12 +417,13 @@ void WhyJob::Work::begin_stories() {
     settings.back().faulty_line = &findings.faulty->link;
   }
   if (!causes.empty() && causes.front().role == FaultRole::Substitute) {
-    const BranchOfRun& run = trials->other_run(change_without(causes));
+    const ComparedFaults all = findings.comparison.substitutes();
+    const BranchOfRun& run = trials->other_run(change_without(all));
     Counterfactual other;
-    other.title = causes.size() == 2 ? "Without both faults" : "Without these faults";
+    other.title = all.size() == 2 ? "Without both faults" : "Without these faults";
     other.fork = run.fork;
     other.actions = run.actions;
-    add(change_without(causes), findings.comparison.without_substitutes, std::move(other));
+    add(change_without(all), findings.comparison.without_substitutes, std::move(other));
   }
   for (const ComparedFault& one : causes | std::views::reverse) {
     if (one.role != FaultRole::Needed || settings.size() == kMaxStories) break;

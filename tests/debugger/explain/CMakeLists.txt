@@ -10,5 +10,5 @@ orrery_check(explain_experiments ${CMAKE_CURRENT_SOURCE_DIR}/experiments_test.py
 orrery_check(explain_answers ${CMAKE_CURRENT_SOURCE_DIR}/answers_test.py $<TARGET_FILE:orrery>)
 # Seed 5 has three puts in one batch.
 orrery_check(explain_band_oracle ${CMAKE_CURRENT_SOURCE_DIR}/truth/band_oracle.py $<TARGET_FILE:orrery> --first 3 --runs 3)
-set_tests_properties(explain_planted_falsehoods explain_true_sentences explain_band_oracle
+set_tests_properties(explain_planted_falsehoods explain_true_sentences explain_band_oracle explain_experiments
   PROPERTIES ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)

@@ -9,6 +9,7 @@ import re
 import subprocess
 import sys
 import unittest
+from pathlib import Path
 
 ORRERY = sys.argv[1]
 SETTLED = "cluster 3; settle"
@@ -52,7 +53,75 @@ class Causes(unittest.TestCase):
         edit = json.dumps("\n".join(f"settle; {faults}".split("; ")))
         said = after(f"cluster 3; scenario insert 2 {edit}", "why leader")
         self.assertIn("n3 is down", said)
-        self.assertIn("The outcome is also the same without `crash n3` in line 5.", said)
+        self.assertIn("Without `crash n3` in line 5 and `crash n3` in line 7 together", said)
+        self.assertNotIn("Not a cause", said)
+
+    def test_without_any_fault_also_leaves_out_the_lines_that_changed_nothing(self):
+        reply = answer(f"{SETTLED}; partition n1 for 9s; run 100ms; partition n1 for 9s; put a 1 --endpoints=n1", "request")
+        self.assertEqual(reply["result_without_faults"], "OK")
+        self.assertRegex(reply["answer"], "Either fault would be enough by itself, .* in line 3 or .* in line 5")
+
+    def test_it_did_not_take_faults_that_only_add_to_a_delay(self):
+        reply = answer(f"{SETTLED}; freeze n1 for 3s; run 100ms; disk n1 slow 700ms for 6s; put k 2", "request")
+        self.assertEqual(set(roles(reply).values()), {"needed"})
+        self.assertNotIn("It took", reply["answer"])
+        self.assertIn("Without any fault, the put succeeds without delay.", reply["verdicts"])
+
+    def test_many_faults_are_cleared_in_groups(self):
+        noise = "; ".join(["crash n2 for 100ms; run 300ms"] * 60)
+        reply = answer(f"{SETTLED}; {noise}; crash n1; crash n2; put a 1 --endpoints=n3", "request")
+        self.assertEqual([one["command"] for one in reply["faults"] if one["role"] == "needed"], ["crash n1", "crash n2"])
+        self.assertIn("left out in groups", " ".join(reply["notes"]))
+        self.assertLess(reply["replays"], 30)
+
+    def test_a_key_that_outlives_its_ttl_is_explained_by_the_election(self):
+        reply = answer(f"{SETTLED}; lease grant 4; put k v --lease=L1; crash leader; run 5s", "key k")
+        self.assertIn("gave the lease another 5 s: its TTL of 4 s plus the election timeout of 1 s.", reply["answer"])
+
+    def test_a_leader_without_a_quorum_is_no_remedy_for_having_none(self):
+        reply = answer(f"{SETTLED}; crash n1 for 7s; crash n2 for 7s; run 3s", "leader")
+        self.assertEqual([one["name"] for one in reply["remedies"] if one["helps"]], [])
+
+    def test_a_fault_that_a_later_one_prolongs_says_so(self):
+        faults = "partition n3 for 6s; run 1500ms; partition n1 for 6s --silent; run 5600ms"
+        said = after(f"cluster 3 --preset v3.4.23; settle; {faults}; get a", "why request")
+        self.assertIn("A later fault overlaps it, so it is over only at 8.5 s, and not after 6 s.", said)
+
+    def test_a_failed_compaction_does_not_explain_a_missing_event(self):
+        writes = "put k 2; put b 3; freeze n1 for 3s; run 1500ms; compact 4; run 4500ms"
+        reply = answer(f"{SETTLED}; put k 1; as c2: watch k; link leader loss 90 for 6s; run 100ms; {writes}", "w1")
+        self.assertRegex(reply["answer"], "^`put k 2` failed")
+        self.assertIn("from n3 to n1 and n2 lose 90% of the messages, in both directions", json.dumps(reply["stories"]))
+
+    def test_a_fix_does_not_help_by_skipping_the_point_of_a_crash(self):
+        museum = Path(__file__).parents[3] / "labs/museum/B22-state-before-snapshot.crank"
+        reply = answer(f"include {museum}", "violation")
+        self.assertEqual(reply["first_difference"]["with_fix"], "save-snap")
+
+    # A timeout of 3 s fires after 3 to 6 s, so it covers a pause of 3.6 s only with luck.
+    def test_where_timers_decide_other_seeds_are_tried(self):
+        def remedy_after(pause):
+            reply = answer(f"cluster 3 --seed 2; settle; run 2s; freeze n1; run {pause}ms; thaw n1; run 2s", "leader")
+            return next(one for one in reply["remedies"] if one["name"] == "election-timeout")
+
+        covered = remedy_after(2400)
+        self.assertGreaterEqual(covered["other_seeds"], 3)
+        self.assertEqual(covered["helped_seeds"], covered["other_seeds"])
+        close = [remedy_after(pause) for pause in range(3200, 4500, 400)]
+        lucky = [one["setting"] for one in close if one["helped_seeds"] < one["other_seeds"]]
+        self.assertEqual(set(lucky), {"--election-timeout 3000"})
+
+    def test_the_run_with_a_fix_has_the_users_lines_and_one_more(self):
+        lines = [
+            "cluster 3 --bug compact_drops_tombstone_at_rev",
+            *"settle; put a 1; put k v1; del k".split("; "),
+            "compact 4 --batch-limit=1 --crash=n3 --at=compactBeforeSetFinishedCompact",
+            *"restart n3; run 3s; watch k --rev=4 --endpoints=n3; run 1s".split("; "),
+        ]
+        scenario = "; ".join(lines)
+        listing = after(scenario, answer(scenario, "violation")["with_fix"], "scenario")
+        self.assertEqual(len(re.findall(r"^ *\d+  ", listing, re.MULTILINE)), len(lines) + 1, listing)
+        self.assertRegex(listing, r"perform fix compact_drops_tombstone_at_rev(?s:.*)receives DELETE k")
 
     def test_a_fault_goes_with_its_restart(self):
         reply = answer(f"{SETTLED}; put a 1; crash n1; put a 2 --endpoints=n3; restart n1; get a", "request")

@@ -3,7 +3,8 @@
 
 The generated scenarios have up to four faults, and waits that end near a TTL or a timeout. They also have two placebos,
 which no answer may blame: a read of a key that nothing else uses, and the bugs of a release. The test asks every kind
-of question that applies. It also checks that `without` and *Try it* give the user's own lines.
+of question that applies. It also checks that `without` and *Try it* give the user's own lines, and that each named
+member and each order agrees with the server logs.
 """
 
 import argparse
@@ -18,6 +19,8 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
 from typing import Any
+
+from server_log_claims import ServerLog, false_members, false_order
 
 Json = dict[str, Any]
 Script = tuple[str, ...]
@@ -43,6 +46,7 @@ FAULTS = [
     "disk {m} slow 700ms for {s}s",
 ]
 WATCH_FAULT = "pause w1 for {s}s"
+FAULT_VERB = "crash|partition|freeze|link|disk|pause"
 SEPARATOR = "----"
 
 # What a clause says about the other run, as a condition of the language.
@@ -108,6 +112,10 @@ class Run:
         """Of each line, as Scenario shows it."""
         rows = zip(rows_in(self.after("scenario")), self.lines, strict=True)
         return [row.removeprefix(line).strip() for row, line in rows]
+
+    @cached_property
+    def log(self) -> ServerLog:
+        return ServerLog(self.after("show server-log"))
 
     def holds(self, condition: str, as_of: float | None) -> bool:
         """At the end, or at some step of that time, which a sentence has rounded down."""
@@ -176,7 +184,7 @@ class Checker:
         """Only the state of a lease or a key lasts until the script's end."""
         # A frozen or partitioned member still has a key that the cluster has deleted, so ask the one that is furthest.
         term = 'any m: m.status == up and m.exists("k") and (all o: o.status != up or o.applied <= m.applied)'
-        notes = [note for note in answer["notes"] if note.startswith(("Not a cause", "The outcome is also the same"))]
+        notes = [note for note in answer["notes"] if re.search("outcome is (also )?the same", note)]
         if not re.search(r"Why (did|does) lease L1|Why .*\bk\b", answer["question"]) or "k v" not in "".join(self.lines):
             return
         for name in re.findall(r"`[^`]*`(?: in line \d+)?", " ".join(notes)):
@@ -184,6 +192,37 @@ class Checker:
             self.tally["faults that are no cause"] += 1
             if index is None or self.without(index).holds(term, None) != self.run.holds(term, None):
                 yield f"{name} does change the outcome"
+
+    def false_events(self, run: Run, events: list[Json]) -> Iterator[str]:
+        for event in events:
+            yield from false_members(run.log, event["sentence"], event["step"], True, self.tally)
+
+    def contradicted_by_logs(self, answer: Json) -> Iterator[str]:
+        """What follows "Without" in the opening is about another run, and false_clauses() checks it."""
+        opening = re.split(r"[Ww]ithout (?:`|either|any|both|all)", answer["answer"])[0]
+        yield from false_members(self.run.log, f"{answer['question']} {opening}", answer["step"], False, self.tally)
+        own = [[row["here"] for row in story["rows"] if row["here"]] for story in answer["stories"]]
+        for events in [answer["links"], *own]:
+            yield from self.false_events(self.run, events)
+            yield from false_order(self.run.log, [(one["step"], one["time"]) for one in events], self.tally)
+        for story in answer["stories"]:
+            index = self.index_of(story["title"].removeprefix("Without "))
+            theirs = [row["there"] for row in story["rows"] if row["there"]]
+            yield from self.false_events(self.without(index), theirs) if index is not None else []
+
+    def false_verdicts(self, answer: Json) -> Iterator[str]:
+        """The answer may say that it took several faults only if the result is good without each of them."""
+        took = re.search(r"It took (?:both|\d+) faults.*?\.(?: |$)", answer["answer"])
+        for name in re.findall(r"`[^`]*`(?: in line \d+)?", took[0]) if took else []:
+            self.tally["faults that it took"] += 1
+            left = [one["result"] for one in answer["faults"] if int(one["line"]) - 1 == self.index_of(name)]
+            if re.search(r"exceeded|expired|stale|canceled|no answer", "".join(left)) or "still exists" in took[0]:
+                yield f"it did not take {name}"
+        if "without any fault at all" in " ".join(answer["notes"]):
+            healthy = self.without(*(i for i, line in enumerate(self.lines) if re.match(FAULT_VERB, line)))
+            self.tally["results without any fault"] += 1
+            if answer["result_without_faults"] not in healthy.results:
+                yield f"without any fault, the result is not {answer['result_without_faults']!r}"
 
     def blamed_placebos(self, answer: Json) -> Iterator[str]:
         if any("placebo" in link["test"] for link in answer["links"]):
@@ -214,6 +253,8 @@ class Checker:
             *([] if answer["result"] else set(self.false_clauses(text))),
             *self.false_results(answer),
             *self.false_non_causes(answer),
+            *self.false_verdicts(answer),
+            *self.contradicted_by_logs(answer),
             *self.blamed_placebos(answer),
             *self.shredded_branches(answer),
         ]
@@ -235,7 +276,7 @@ def main() -> int:
                 print(f"seed {seed}: {'; '.join(case.lines)}; why {question}", *problems, sep="\n    ", flush=True)
         run_of.cache_clear()
     print(f"{options.count} scenarios", *(f"{count} {what}" for what, count in sorted(tally.items())), sep="\n")
-    return 1 if tally["WRONG answers"] or not tally["answers"] else 0
+    return 1 if tally["WRONG answers"] or not tally["wrong members that the logs reject"] else 0
 
 
 if __name__ == "__main__":

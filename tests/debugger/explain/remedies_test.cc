@@ -203,25 +203,6 @@ TEST(Remedies, ALeaderThatIsKeptAndStarvesAWatchSaysSo) {
               ElementsAre("Watch `w1` misses the change of a."));
 }
 
-// A timeout of 3 s fires after 3 to 6 s, so it covers a pause of 3.6 s only with luck.
-TEST(Remedies, WhereTimersDecideOtherSeedsAreTried) {
-  const auto after_pause_of = [](int millis) {
-    const ExplainedRun run(text("run 2s\nfreeze n1\nrun {}ms\nthaw n1\nrun 2s", millis));
-    return remedy_named(run.why("leader"), "election-timeout");
-  };
-  const Remedy covered = after_pause_of(2'400);
-  EXPECT_GE(covered.other_seeds, 3U);
-  EXPECT_TRUE(covered.is_safe());
-
-  std::size_t lucky = 0;
-  for (int millis = 3'200; millis <= 4'400; millis += 400) {
-    const Remedy remedy = after_pause_of(millis);
-    EXPECT_TRUE(remedy.value == 3'000 || remedy.is_safe()) << millis;
-    if (remedy.helped_seeds < remedy.other_seeds) ++lucky;
-  }
-  EXPECT_GT(lucky, 0U);
-}
-
 // -- releases
 
 TEST(Remedies, AFlagIsSpelledAsTheReleaseSpellsIt) {

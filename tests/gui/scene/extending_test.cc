@@ -72,7 +72,7 @@ TEST(Extending, TheQuestionFindsTheStepThatBeganTheTerm) {
   // The page's topic is not among TopicKinds.
   Inquiry inquiry(console.interpreter.timeline(), MemberStateTopic{1});
 
-  ASSERT_TRUE(ask_about_term(inquiry, TermTopic{1}));
+  ASSERT_TRUE(ask_about(inquiry, TermTopic{1}));
 
   const WhyQuestion question = inquiry.take_question();
   EXPECT_THAT(question.text, ::testing::StartsWith("Why is n1 in term "));

@@ -120,10 +120,10 @@ class AllowanceInquiry {
 
 }  // namespace
 
-Result<void> ask_about_allowed_request(Inquiry& inquiry, const AllowedRequestTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const AllowedRequestTopic& topic) {
   const auto followed = follow_request(inquiry, topic.request, inquiry.position());
   if (!followed || followed->trace.outcome != trace::RequestOutcome::Ok)
-    return ask_about_request(inquiry, topic.request);
+    return ask_about(inquiry, topic.request);
   const trace::TracedRequest& request = followed->request;
   inquiry.move_to(request.last_step);
   inquiry.ask(text("Why did \"{}\" succeed?", request.text), "request " + request.text);

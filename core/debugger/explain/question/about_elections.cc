@@ -19,10 +19,24 @@ std::string timeout_name(std::uint32_t member, Nanos timeout) {
               timeout == Nanos(0) ? "" : text(" ({})", narration::time_text(timeout)));
 }
 
+// etcd counts most of the ticks at once when a member starts, so its first timeout can fire early.
+std::string timeout_name(Inquiry& inquiry, const Candidacy& campaign) {
+  const sim::World& then = inquiry.world_at(campaign.step);
+  const std::int64_t wait = campaign.timeout - then.settings_of(campaign.member).raft.tick;
+  const std::size_t start =
+      trace::last_action(inquiry.run(), campaign.step, [&](const sim::Action& action) {
+        const auto* restart = get_if<sim::Restart>(&action);
+        return restart != nullptr && restart->member == campaign.member;
+      });
+  if (start == 0 || then.now() - inquiry.world_at(start).now() >= wait)
+    return timeout_name(campaign.member, campaign.timeout);
+  return text("n{}'s election timeout (cut short by its restart)", campaign.member);
+}
+
 void add_campaign(Inquiry& inquiry, const Candidacy& campaign) {
   if (campaign.is_transfer) return inquiry.add_narrated(LinkRole::Spread, campaign.step);
   inquiry.add(LinkRole::Spread, campaign.step,
-              timeout_name(campaign.member, campaign.timeout) + " fires, and it asks for votes.",
+              timeout_name(inquiry, campaign) + " fires, and it asks for votes.",
               {"cluster", campaign.member});
 }
 
@@ -39,8 +53,8 @@ std::string explain_race(Inquiry& inquiry, const ElectionRecord& election,
     return one.member != winning.member && one.member != election.previous.member &&
            one.step < winning.step;
   });
-  const std::string won = text("{} fired, and n{} won the election.",
-                               timeout_name(winning.member, winning.timeout), winning.member);
+  const std::string won =
+      text("{} fired, and n{} won the election.", timeout_name(inquiry, winning), winning.member);
   if (rival == election.campaigns.end()) return won;
   add_campaign(inquiry, *rival);
   return text("n{} campaigned, but {}; then {}", rival->member, explain_defeat(inquiry, *rival),
@@ -175,7 +189,7 @@ std::string explain_abstention(Inquiry& inquiry, const ElectionRecord& election,
       "{} fired while n{} was still waiting for its own. The timeouts are random, so that one "
       "member is "
       "usually first.",
-      timeout_name(winning->member, winning->timeout), no);
+      timeout_name(inquiry, *winning), no);
 }
 
 std::string explain_lost_election(Inquiry& inquiry, ElectionRecord& election, std::uint32_t no) {
@@ -301,7 +315,7 @@ std::string explain_missing_quorum(Inquiry& inquiry, const trace::Obstacle& obst
               narration::time_text(world.settings_of(member).raft.election_timeout()));
 }
 
-Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const ElectionTopic& topic) {
   const sim::World& world = inquiry.world();
   Term term = topic.term;
   if (term == Term(0)) {
@@ -326,12 +340,12 @@ Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic) {
   return {};
 }
 
-Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const CandidateTopic& topic) {
   const sim::World& world = inquiry.world();
   const std::uint32_t no = topic.member;
   const std::uint32_t leader = sim::leader_number(world);
   if (leader == no) inquiry.correct_user(text("n{} is the leader.", no));
-  if (leader == 0 || leader == no) return ask_about_election(inquiry, {});
+  if (leader == 0 || leader == no) return ask_about(inquiry, ElectionTopic{});
   inquiry.ask(text("Why is n{} the leader, and not n{}?", leader, no), text("member n{}", no));
   const raft::Raft& raft = world.member(leader).running().raft;
   std::string sentence;
@@ -352,11 +366,11 @@ Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic) 
   return {};
 }
 
-Result<void> ask_about_leader_stayed(Inquiry& inquiry, const LeaderStayedTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const LeaderStayedTopic& topic) {
   const sim::World& world = inquiry.world();
   const std::uint32_t no = topic.member != 0 ? topic.member : sim::leader_number(world);
   const server::VolatileState* memory = sim::find_running(world, no);
-  if (memory == nullptr || !memory->raft.is_leader()) return ask_about_election(inquiry, {});
+  if (memory == nullptr || !memory->raft.is_leader()) return ask_about(inquiry, ElectionTopic{});
   const ElectionRecord election = find_election(inquiry, memory->raft.term());
   const bool was_replaced = topic.member == 0 || election.previous.member == no;
   const std::size_t fault = last_fault(inquiry);

@@ -406,7 +406,7 @@ bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step, Index named) {
   return true;
 }
 
-Result<void> ask_about_entry(Inquiry& inquiry, const EntryTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const EntryTopic& topic) {
   const sim::World& world = inquiry.world();
   const Index index = topic.index != Index(0) ? topic.index : entry_in_question(world);
   inquiry.topic() = EntryTopic{index, topic.member, topic.expected};

@@ -105,6 +105,11 @@ void WatchInquiry::answer_coming(const mvccpb::Event& event) {
                     view());
 }
 
+std::string WatchInquiry::delivery_text(const mvccpb::Event& event, Nanos took) const {
+  return text("Revision {} took {} to get from the first member that had it to {}.",
+              event.kv.mod_revision, narration::time_text(took), name_);
+}
+
 bool WatchInquiry::answer_late(const mvccpb::Event& event) {
   const std::size_t applied = origin_of_revision(inquiry_, event.kv.mod_revision).step;
   const std::size_t received = step_of_receipt(event);
@@ -117,9 +122,7 @@ bool WatchInquiry::answer_late(const mvccpb::Event& event) {
   add_creation();
   add_write(event);
   inquiry_.expect_result(topic_, name_);
-  inquiry_.conclude(text("{} got revision {} only {} after a member first had it.", name_,
-                         event.kv.mod_revision, time),
-                    LinkRole::Outcome, received - 1,
+  inquiry_.conclude(delivery_text(event, took), LinkRole::Outcome, received - 1,
                     text("{} gets the event in the next step.", name_), view());
   return true;
 }

@@ -254,19 +254,23 @@ std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key,
     return was_deleted ? failure + " " + explain_absence(inquiry, member, key) : failure;
   }
   if (!kv) return explain_absence(inquiry, member, key);
-  return expected == UserExpects::Absent ? explain_presence(inquiry, *kv)
-                                         : explain_value(inquiry, *kv) + survival_rule(memory, *kv);
+  if (expected == UserExpects::Absent) return explain_presence(inquiry, *kv);
+  const std::string rule = survival_rule(memory, *kv);
+  const std::string value = explain_value(inquiry, *kv) + rule;
+  const std::string overdue = explain_overdue_lease(inquiry, kv->lease, key);
+  return overdue.empty() ? value : value + " " + overdue;
 }
 
-Result<void> ask_about_key(Inquiry& inquiry, const KeyTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const KeyTopic& topic) {
   const auto member = member_to_ask(inquiry.world(), topic.member);
   if (!member) return fail(member.error());
   const Blob key(topic.key);
+  inquiry.involve(key);
   const std::string name = shown_key(key);
   const server::VolatileState& memory = inquiry.world().member(*member).running();
   const auto kv = key_on(memory, key, memory.store.current_revision());
   if (!kv && !key.empty() && !contenders_for(inquiry.world(), key).empty())
-    return ask_about_lock(inquiry, {topic.key});
+    return ask_about(inquiry, LockTopic{topic.key});
   auto [question, sentence] =
       kv ? question_of_present(inquiry, topic, memory, *kv)
          : std::pair(text("Why is there no key {}{}?", name, place_of(topic)), std::string());

@@ -155,6 +155,18 @@ class LeaseInquiry {
         {"leases", timer.member});
   }
 
+  // A sentence after a space, if the timer got what etcd gives it at an election. Many leases are spread out further.
+  std::string extension_of(const LeaseTimer& timer) {
+    const sim::World& then = inquiry_.world_at(timer.started);
+    const lease::Lease& lease = *lease_on(then, timer.member);
+    const Nanos timeout = then.settings_of(timer.member).raft.election_timeout();
+    const Nanos length(timer.expiry - then.clock_of(timer.member));
+    if (length != seconds(lease.ttl) + timeout.value()) return {};
+    return text(
+        " At {}, n{} gave the lease another {}: its TTL of {} s plus the election timeout of {}.",
+        time_text(then.now()), timer.member, time_text(length), lease.ttl, time_text(timeout));
+  }
+
   // Why a program that should renew the lease does not. Empty if it still tries to.
   std::string explain_idle_program(std::uint32_t no, std::uint64_t number, std::size_t position) {
     const client::Client& owner = *sim::find_client(inquiry_.world_at(position), no);
@@ -246,12 +258,12 @@ class LeaseInquiry {
     const auto is_renewal = [&](const client::Call& call) { return renews(call, id_); };
     if (timer.start == LeaseTimer::Start::Election && !last_call(inquiry_.world(), is_renewal))
       inquiry_.note_cause(FoundCause::IntendedEnd);
-    return text(
-        "expired: the leader n{} saw no keep-alive within its TTL of {} s. {}{}", timer.member, ttl,
-        explain_missing_renewal(timer, expired),
-        timer.start == LeaseTimer::Start::Election
-            ? text(" It expired late, because the new leader n{} restarted the TTL.", timer.member)
-            : "");
+    return text("expired: the leader n{} saw no keep-alive within its TTL of {} s. {}{}",
+                timer.member, ttl, explain_missing_renewal(timer, expired),
+                timer.start == LeaseTimer::Start::Election
+                    ? text(" It expired late, because the new leader n{} restarted the TTL.{}",
+                           timer.member, extension_of(timer))
+                    : "");
   }
 
   std::string explain_without_timer() {
@@ -259,8 +271,7 @@ class LeaseInquiry {
     const trace::Obstacle obstacle = trace::leader_obstacle(inquiry_.world(), member);
     inquiry_.add_faults(obstacle.blockers, inquiry_.position());
     is_overdue_ = true;
-    return trace::with_obstacle("cannot expire, because only a leader counts down leases", obstacle)
-        .text;
+    return trace::with_obstacle("cannot expire while no leader counts it down", obstacle).text;
   }
 
   std::string explain_unrevoked(const LeaseTimer& timer) {
@@ -313,8 +324,8 @@ class LeaseInquiry {
                   timer.member, lease.remaining);
     }
     return text(
-        "{}. The new leader n{} restarted the TTL, because it cannot know how much was left.", out,
-        timer.member);
+        "{}. The new leader n{} restarted the TTL, because it cannot know how much was left.{}",
+        out, timer.member, extension_of(timer));
   }
 
   Inquiry& inquiry_;
@@ -356,11 +367,19 @@ std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id) {
       requested, granted);
 }
 
+std::string explain_overdue_lease(Inquiry& inquiry, LeaseId id, const Blob& key) {
+  if (id == LeaseId(0)) return {};
+  Inquiry scratch = inquiry;
+  LeaseInquiry lease(scratch, id);
+  if (lease.exists()) lease.explain(key);
+  return lease.is_overdue() ? explain_lease(inquiry, id, key) : "";
+}
+
 std::string explain_lease(Inquiry& inquiry, LeaseId id, const Blob& key) {
   return LeaseInquiry(inquiry, id).explain(key);
 }
 
-Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const LeaseTopic& topic) {
   if (const auto member = member_to_ask(inquiry.world(), 0); !member) return fail(member.error());
   const LeaseId id = topic.id;
   LeaseInquiry lease(inquiry, id);

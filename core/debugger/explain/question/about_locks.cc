@@ -306,7 +306,7 @@ bool ask_about_lock_wait(Inquiry& inquiry, const RequestTopic& topic) {
   return false;
 }
 
-Result<void> ask_about_lock(Inquiry& inquiry, const LockTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const LockTopic& topic) {
   if (const auto member = member_to_ask(inquiry.world(), 0); !member) return fail(member.error());
   const std::optional<Contender> named = contender_named(inquiry.world(), topic.name);
   if (!named) {

@@ -127,7 +127,7 @@ void add_member_addition(Inquiry& inquiry, std::uint32_t member) {
   inquiry.add_faults({blocker_on(trace::Blocker::Kind::NotStarted, member)}, inquiry.position());
 }
 
-Result<void> ask_about_member(Inquiry& inquiry, const MemberStateTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const MemberStateTopic& topic) {
   const sim::World& world = inquiry.world();
   const std::uint32_t no = topic.member;
   const server::VolatileState* memory = sim::find_running(world, no);
@@ -143,8 +143,8 @@ Result<void> ask_about_member(Inquiry& inquiry, const MemberStateTopic& topic) {
   const trace::Obstacle obstacle = trace::leader_obstacle(world, no);
   const std::uint32_t leader = sim::leader_number(world);
   if (obstacle.blockers.empty() || leader == 0) {
-    return leader == no || leader == 0 ? ask_about_election(inquiry, {})
-                                       : ask_about_candidate(inquiry, {no});
+    return leader == no || leader == 0 ? ask_about(inquiry, ElectionTopic{})
+                                       : ask_about(inquiry, CandidateTopic{no});
   }
   const bool may_be_slow = std::ranges::any_of(obstacle.blockers, [](const trace::Blocker& one) {
     return one.kind == trace::Blocker::Kind::SlowDisk ||
@@ -161,7 +161,7 @@ Result<void> ask_about_member(Inquiry& inquiry, const MemberStateTopic& topic) {
   return {};
 }
 
-Result<void> ask_about_panic(Inquiry& inquiry, const PanicTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const PanicTopic& topic) {
   // A member that has panicked is down until a restart, so each restart is a place to look.
   std::size_t position = inquiry.position();
   while (true) {

@@ -156,8 +156,7 @@ void WatchInquiry::answer_delayed(const std::vector<mvccpb::Event>& events) {
     return answer_late_expiry(event, revoked_lease(origin));
   const std::size_t received = step_of_receipt(event);
   const Nanos took(inquiry_.world_at(received).now() - inquiry_.world_at(origin.step).now());
-  const std::string fact = text("{} got revision {} {} after a member first had it.", name_,
-                                event.kv.mod_revision, narration::time_text(took));
+  const std::string fact = delivery_text(event, took);
   const RequestTopic write{origin.client, origin.call};
   const auto followed = origin.sent > step_of_creation()
                             ? follow_request(inquiry_, write, inquiry_.position())
@@ -172,6 +171,7 @@ void WatchInquiry::answer_delayed(const std::vector<mvccpb::Event>& events) {
   add_creation();
   add_write(event);
   const bool catches_up = is_from_history(event) && watch_.request.start_revision != 0;
+  if (!is_from_history(event)) inquiry_.correct_user("The event was not late.");
   inquiry_.conclude(
       fact + explain_history(event) +
           (catches_up

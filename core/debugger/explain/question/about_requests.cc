@@ -488,12 +488,11 @@ std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed, b
              : refusal;
 }
 
-Result<void> ask_about_request(Inquiry& inquiry, const RequestTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const RequestTopic& topic) {
   // What became of a grant is what became of its lease.
   const LeaseTopic lost{
       lease_lost_by(inquiry.world(), find_call(inquiry.world(), topic.client, topic.call))};
-  if (lost.id != LeaseId(0) && topic.expected == UserExpects::Unsaid &&
-      ask_about_lease(inquiry, lost)) {
+  if (lost.id != LeaseId(0) && topic.expected == UserExpects::Unsaid && ask_about(inquiry, lost)) {
     inquiry.topic() = lost;
     inquiry.expect_result(topic);
     return {};
@@ -501,7 +500,7 @@ Result<void> ask_about_request(Inquiry& inquiry, const RequestTopic& topic) {
   return answer_request(inquiry, topic, false);
 }
 
-Result<void> ask_about_slow_request(Inquiry& inquiry, const SlowRequestTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const SlowRequestTopic& topic) {
   if (ask_about_lock_wait(inquiry, topic.request)) return {};
   return answer_request(inquiry, topic.request, true);
 }

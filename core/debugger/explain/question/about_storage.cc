@@ -256,7 +256,12 @@ std::string explain_compaction(Inquiry& inquiry, std::uint32_t member, std::size
       retention_text(then.settings_of(leader != 0 ? leader : member).compaction);
   if (origin.client != 0 || retention.empty()) {
     inquiry.note_cause(FoundCause::ClientCompaction);
-    inquiry.add_narrated(LinkRole::Spread, origin.step);
+    // Another member may have applied it first.
+    const std::size_t own = inquiry.since_on(member, position, [&](const VolatileState& memory) {
+      return memory.store.compact_revision() >= revision;
+    });
+    const bool is_applied = origin_of_step(inquiry, own).request == origin.request;
+    inquiry.add_narrated(LinkRole::Spread, is_applied ? own : origin.step);
     return text("The compaction came from {}.", origin_text(inquiry, origin));
   }
   inquiry.add(LinkRole::Spread, origin.step,
@@ -319,7 +324,7 @@ std::string explain_file_size(Inquiry& inquiry, std::uint32_t member) {
       contents);
 }
 
-Result<void> ask_about_file_size(Inquiry& inquiry, const FileSizeTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const FileSizeTopic& topic) {
   const auto member = member_to_ask(inquiry.world(), topic.member);
   if (!member) return fail(member.error());
   const std::string size = kib_text(memory_at(inquiry, *member, inquiry.position()).backend.size());
@@ -332,7 +337,7 @@ Result<void> ask_about_file_size(Inquiry& inquiry, const FileSizeTopic& topic) {
   return {};
 }
 
-Result<void> ask_about_compaction(Inquiry& inquiry, const CompactionTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const CompactionTopic& topic) {
   const auto member = member_to_ask(inquiry.world(), topic.member);
   if (!member) return fail(member.error());
   const std::uint32_t no = *member;
@@ -369,7 +374,7 @@ Result<void> ask_about_compaction(Inquiry& inquiry, const CompactionTopic& topic
   return {};
 }
 
-Result<void> ask_about_snapshot(Inquiry& inquiry, const SnapshotTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const SnapshotTopic& topic) {
   if (const std::size_t arrival = last_snapshot_arrival(inquiry, topic.member)) {
     if (topic.expected == UserExpects::Present) inquiry.correct_user("A snapshot was sent.");
     conclude_sent_snapshot(inquiry, arrival);

@@ -226,7 +226,7 @@ void WatchInquiry::answer() {
   answer_received(*last, explain_history(*last));
 }
 
-Result<void> ask_about_watch(Inquiry& inquiry, const WatchTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const WatchTopic& topic) {
   const client::Watch* watch = find_watch(inquiry.world(), topic.client, topic.watch);
   if (watch == nullptr) return ask_about_external_watch(inquiry, topic);
   // An observer starts a new watch for each leader.
@@ -243,21 +243,21 @@ Result<void> ask_about_watch(Inquiry& inquiry, const WatchTopic& topic) {
   return {};
 }
 
-Result<void> ask_about_missed_event(Inquiry& inquiry, const MissedEventTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const MissedEventTopic& topic) {
   const client::Watch* watch = find_watch(inquiry.world(), topic.watch.client, topic.watch.watch);
   if (watch == nullptr) return ask_about_external_watch(inquiry, topic.watch);
   WatchInquiry(inquiry, topic.watch, *watch).answer_missed(Blob(topic.key));
   return {};
 }
 
-Result<void> ask_about_previous_value(Inquiry& inquiry, const PreviousValueTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const PreviousValueTopic& topic) {
   const client::Watch* watch = find_watch(inquiry.world(), topic.watch.client, topic.watch.watch);
   if (watch == nullptr) return ask_about_external_watch(inquiry, topic.watch);
   WatchInquiry(inquiry, topic.watch, *watch).answer_previous_value(Blob(topic.key));
   return {};
 }
 
-Result<void> ask_about_received_event(Inquiry& inquiry, const ReceivedEventTopic& topic) {
+Result<void> ask_about(Inquiry& inquiry, const ReceivedEventTopic& topic) {
   const client::Watch* watch = find_watch(inquiry.world(), topic.watch.client, topic.watch.watch);
   if (watch == nullptr) return ask_about_external_watch(inquiry, topic.watch);
   WatchInquiry(inquiry, topic.watch, *watch).answer_surprise(Blob(topic.key), topic.surprise);

@@ -18,6 +18,8 @@ namespace {
 
 using raftpb::MessageType;
 
+constexpr std::string_view kOwnVote = "itself";
+
 bool is_campaigning(const raft::Raft& raft) {
   return raft.role() == raft::RoleName::Candidate || raft.role() == raft::RoleName::PreCandidate;
 }
@@ -43,8 +45,9 @@ std::optional<VoteRefusal> refusal_in(const narration::StepScene& scene,
     } else if (has_failed && guard.rule == SafetyRule::ElectionRestriction) {
       out.reason = "had a more up-to-date log";
     } else if (has_failed && guard.rule == SafetyRule::OneVotePerTerm) {
-      out.reason = voter.vote() == NodeId(0) ? "had a leader already"
-                                             : "had voted for " + scene.name(voter.vote());
+      const std::string choice =
+          voter.vote() == voter.state().id() ? std::string(kOwnVote) : scene.name(voter.vote());
+      out.reason = voter.vote() == NodeId(0) ? "had a leader already" : "had voted for " + choice;
     } else {
       continue;
     }
@@ -109,7 +112,9 @@ std::string explain_defeat(Inquiry& inquiry, const Candidacy& campaign) {
   std::vector<std::string> clauses;
   for (auto& [reason, voters] : voters_by_reason) {
     std::ranges::sort(voters);
-    clauses.push_back(text("{} {}", narration::format_list(voters), reason));
+    const bool says_each = voters.size() > 1 && reason.ends_with(kOwnVote);
+    clauses.push_back(
+        text("{}{} {}", narration::format_list(voters), says_each ? " each" : "", reason));
   }
   if (!campaign.refusals.empty()) {
     const VoteRefusal& first = campaign.refusals.front();

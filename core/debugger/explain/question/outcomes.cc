@@ -61,13 +61,17 @@ OutcomeCheck look_for(const KeyStateOutcome& outcome, const WhyTopic& /*topic*/,
   return {OutcomeCheck::Kind::Same, state + ", but its lease is about to end"};
 }
 
-std::string survival_clause(const sim::World& world, LeaseId id) {
+OutcomeCheck survival_of(const sim::World& world, LeaseId id) {
   const std::uint32_t leader = sim::leader_number(world);
   const lease::Lease* lease =
       leader == 0 ? nullptr : world.member(leader).running().lessor.find(id);
-  if (lease == nullptr || !lease->expiry) return "the lease still exists";
-  return text("the lease still exists, and its TTL ends {} into the run",
-              narration::time_text(world.now() + (*lease->expiry - world.clock_of(leader))));
+  if (lease == nullptr || !lease->expiry)
+    return {OutcomeCheck::Kind::Same, "the lease still exists"};
+  const Nanos end = world.now() + (*lease->expiry - world.clock_of(leader));
+  return {.kind = OutcomeCheck::Kind::Same,
+          .clause = text("the lease still exists, and its TTL ends {} into the run",
+                         narration::time_text(end)),
+          .changes_at = end};
 }
 
 // A replay may give the lease of this name another ID.
@@ -81,7 +85,8 @@ OutcomeCheck check_lease(const sim::World& world, LeaseId id, const std::string&
   const server::VolatileState* memory = sim::find_furthest(world);
   if (memory == nullptr) return unknown("every member is down");
   const bool exists = memory->lessor.find(id) != nullptr;
-  if (was_alive) return same_if(exists, survival_clause(world, id), "the lease has ended");
+  if (was_alive && exists) return survival_of(world, id);
+  if (was_alive) return {OutcomeCheck::Kind::Different, "the lease has ended"};
   if (!exists) return {OutcomeCheck::Kind::Same, "the lease ends"};
   return same_if(is_about_to_expire(world, id), "the lease is about to end", "the lease lives on");
 }

@@ -111,37 +111,10 @@ Result<void> answer_topic(Inquiry& inquiry) {
   const auto not_here = []() -> Result<void> {
     return fail(Errc::InvalidArgument, "this question needs the run from its first step");
   };
-  return visit(
-      Overloaded{
-          [&](const StepTopic&) -> Result<void> {
-            conclude_step(inquiry, inquiry.position());
-            return {};
-          },
-          [&](const ViolationTopic&) { return not_here(); },
-          [&](const ConditionTopic&) { return not_here(); },
-          [&](const PanicTopic& one) { return ask_about_panic(inquiry, one); },
-          [&](const RequestTopic& one) { return ask_about_request(inquiry, one); },
-          [&](const SlowRequestTopic& one) { return ask_about_slow_request(inquiry, one); },
-          [&](const WatchTopic& one) { return ask_about_watch(inquiry, one); },
-          [&](const MissedEventTopic& one) { return ask_about_missed_event(inquiry, one); },
-          [&](const PreviousValueTopic& one) { return ask_about_previous_value(inquiry, one); },
-          [&](const AllowedRequestTopic& one) { return ask_about_allowed_request(inquiry, one); },
-          [&](const ReceivedEventTopic& one) { return ask_about_received_event(inquiry, one); },
-          [&](const LockTopic& one) { return ask_about_lock(inquiry, one); },
-          [&](const KeyTopic& one) {
-            inquiry.involve(Blob(one.key));
-            return ask_about_key(inquiry, one);
-          },
-          [&](const LeaseTopic& one) { return ask_about_lease(inquiry, one); },
-          [&](const CompactionTopic& one) { return ask_about_compaction(inquiry, one); },
-          [&](const FileSizeTopic& one) { return ask_about_file_size(inquiry, one); },
-          [&](const EntryTopic& one) { return ask_about_entry(inquiry, one); },
-          [&](const SnapshotTopic& one) { return ask_about_snapshot(inquiry, one); },
-          [&](const MemberStateTopic& one) { return ask_about_member(inquiry, one); },
-          [&](const ElectionTopic& one) { return ask_about_election(inquiry, one); },
-          [&](const CandidateTopic& one) { return ask_about_candidate(inquiry, one); },
-          [&](const LeaderStayedTopic& one) { return ask_about_leader_stayed(inquiry, one); }},
-      topic);
+  return visit(Overloaded{[&](const ViolationTopic&) { return not_here(); },
+                          [&](const ConditionTopic&) { return not_here(); },
+                          [&](const auto& one) { return ask_about(inquiry, one); }},
+               topic);
 }
 
 Result<WhyQuestion> answered(Inquiry inquiry) {
@@ -182,6 +155,11 @@ std::optional<std::uint32_t> member_in(const WhyTopic& topic) {
 }
 
 }  // namespace
+
+Result<void> ask_about(Inquiry& inquiry, const StepTopic& /*topic*/) {
+  conclude_step(inquiry, inquiry.position());
+  return {};
+}
 
 Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t member,
                                   std::string_view name) {

@@ -65,8 +65,8 @@ struct OutcomeCheck {
   enum class Kind : std::uint8_t { Same, Different, Unknown };
   Kind kind = Kind::Unknown;  // Unknown: the topic does not exist in that world
   std::string clause;         // what happens there, without a period: "the event arrives"
-  // Set by a trial of an outcome that can come late: since when the replay has had it. 0 = unknown.
-  Nanos since = {};
+  // When an outcome that can come late began in a trial, or when the TTL of a living lease ends. 0 = unknown.
+  Nanos changes_at = {};
   std::int64_t delay = 0;  // how much later than in the run the replay's lines came by then
   result::ClientResult result = {};  // set for a ResultOutcome
 };

@@ -1,6 +1,5 @@
-// Declares the function that words and answers the question about each kind of topic, and the parts of answers that
-// several topics share. An ask_ function concludes the inquiry. An explain_ function only adds links, and returns its
-// part of the short answer. An ask_ function gets a copy of the topic, so it may change inquiry.topic().
+// Declares the parts of answers that several topics share. An ask_ function concludes the inquiry. An explain_ function
+// only adds links, and returns its part of the short answer.
 //   in: the about_*.cc files named below
 #pragma once
 
@@ -37,12 +36,6 @@ void add_sending(Inquiry& inquiry, const trace::TracedRequest& request);
 // Why the request failed or still waits, and with `with_effect`, whether it may still take effect.
 std::string explain_failure(Inquiry& inquiry, const FollowedRequest& followed,
                             bool with_effect = true);
-Result<void> ask_about_request(Inquiry& inquiry, const RequestTopic& topic);
-Result<void> ask_about_slow_request(Inquiry& inquiry, const SlowRequestTopic& topic);
-
-// -- about_allowed_requests.cc
-
-Result<void> ask_about_allowed_request(Inquiry& inquiry, const AllowedRequestTopic& topic);
 
 // -- about_errors.cc
 
@@ -62,12 +55,6 @@ std::string awaited_in(const trace::RpcAttempt& attempt, trace::AttemptProgress 
 bool is_slow(const trace::TracedRequest& request);
 void conclude_delay(Inquiry& inquiry, const trace::TracedRequest& request);
 
-// -- about_watches.cc
-Result<void> ask_about_watch(Inquiry& inquiry, const WatchTopic& topic);
-Result<void> ask_about_missed_event(Inquiry& inquiry, const MissedEventTopic& topic);
-Result<void> ask_about_received_event(Inquiry& inquiry, const ReceivedEventTopic& topic);
-Result<void> ask_about_previous_value(Inquiry& inquiry, const PreviousValueTopic& topic);
-
 // -- about_keys.cc
 
 // Says that the put of this revision detached the key from a lease. Empty if it did not.
@@ -75,13 +62,11 @@ std::string explain_detachment(Inquiry& inquiry, const Blob& key, std::int64_t r
 // Why the key has its state on a running member.
 std::string explain_key(Inquiry& inquiry, std::uint32_t member, const Blob& key,
                         UserExpects expected);
-Result<void> ask_about_key(Inquiry& inquiry, const KeyTopic& topic);
 
 // -- about_locks.cc
 
 // Returns false, and changes nothing, unless the call is that of a contender who then had to wait for its lock.
 bool ask_about_lock_wait(Inquiry& inquiry, const RequestTopic& topic);
-Result<void> ask_about_lock(Inquiry& inquiry, const LockTopic& topic);
 
 // -- about_leases.cc
 
@@ -89,15 +74,15 @@ Result<void> ask_about_lock(Inquiry& inquiry, const LockTopic& topic);
 void expect_result_of_renewer(Inquiry& inquiry, LeaseId id, std::string_view name = {});
 // Says that the lease got a longer TTL than its client asked for. Empty if it did not.
 std::string explain_raised_ttl(Inquiry& inquiry, LeaseId id);
+// Why the key's lease still exists, if an election or a fault has let it outlive its TTL. Otherwise it adds nothing.
+std::string explain_overdue_lease(Inquiry& inquiry, LeaseId id, const Blob& key);
 // Why the lease has ended or still exists. With a key, it begins with that. Empty if it never existed.
 std::string explain_lease(Inquiry& inquiry, LeaseId id, const Blob& key = {});
-Result<void> ask_about_lease(Inquiry& inquiry, const LeaseTopic& topic);
 
 // -- about_entries.cc
 
 // Returns false, and changes nothing, unless the step overwrote a client's entry, which is `named` if that is set.
 bool ask_about_lost_entry(Inquiry& inquiry, std::size_t step, Index named = {});
-Result<void> ask_about_entry(Inquiry& inquiry, const EntryTopic& topic);
 
 // -- about_members.cc
 
@@ -107,16 +92,11 @@ std::string explain_lag(Inquiry& inquiry, std::uint32_t member, std::size_t posi
 std::string explain_stop(Inquiry& inquiry, std::uint32_t member, std::size_t step);
 // Adds the `member add` of a member that is not an initial one.
 void add_member_addition(Inquiry& inquiry, std::uint32_t member);
-Result<void> ask_about_member(Inquiry& inquiry, const MemberStateTopic& topic);
-Result<void> ask_about_panic(Inquiry& inquiry, const PanicTopic& topic);
 
 // -- about_elections.cc
 
 // "A leader needs 2 of 3 voters, but ...". `obstacle` is the obstacle_to_any_quorum().
 std::string explain_missing_quorum(Inquiry& inquiry, const trace::Obstacle& obstacle);
-Result<void> ask_about_election(Inquiry& inquiry, const ElectionTopic& topic);
-Result<void> ask_about_candidate(Inquiry& inquiry, const CandidateTopic& topic);
-Result<void> ask_about_leader_stayed(Inquiry& inquiry, const LeaderStayedTopic& topic);
 
 // -- about_storage.cc
 
@@ -126,9 +106,6 @@ std::string explain_compaction(Inquiry& inquiry, std::uint32_t member, std::size
 std::string explain_file_contents(Inquiry& inquiry, std::uint32_t member, std::size_t position);
 // Why a running member's backend file has its size.
 std::string explain_file_size(Inquiry& inquiry, std::uint32_t member);
-Result<void> ask_about_file_size(Inquiry& inquiry, const FileSizeTopic& topic);
-Result<void> ask_about_compaction(Inquiry& inquiry, const CompactionTopic& topic);
-Result<void> ask_about_snapshot(Inquiry& inquiry, const SnapshotTopic& topic);
 
 // -- condition.cc
 

@@ -51,6 +51,7 @@ class WatchInquiry {
   void answer_received(const mvccpb::Event& event, const std::string& more = {});
   // These return false, and add nothing, if the run has no such change or write.
   void answer_nothing_missed(const Blob& key, const mvccpb::Event* last);
+  std::string delivery_text(const mvccpb::Event& event, Nanos took) const;
   bool answer_late(const mvccpb::Event& event);
   bool answer_unwritten(const Blob& key);
   bool answer_unwanted(const Blob& key);

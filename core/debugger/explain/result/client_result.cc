@@ -336,7 +336,7 @@ std::string predicate_of(const ClientResult& result) {
     case ResultKind::LeaseLost:
       if (!result.fatal_error.empty())
         return text("fails ({}), and its lease has expired", result.fatal_error);
-      return success + ", but its lease has expired";
+      return success + ", and its lease has expired";
     case ResultKind::TwoHolders: return "holds the lock at the same time as " + result.other_holder;
     case ResultKind::Ok:
     case ResultKind::RepeatedEvent:

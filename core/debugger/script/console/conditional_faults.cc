@@ -16,9 +16,10 @@
 namespace orrery::script {
 namespace {
 
-// A paused client and a compaction are faults to the other clients.
-bool may_be_injected(const CommandRow& row) {
-  return row.is_fault() || row.name == "compaction";
+// A paused client and a compaction are faults to the other clients. With `perform`, a fix can wait for its step.
+bool may_be_injected(const PlainCommand& command) {
+  return command.row->is_fault() || command.row->name == "compaction" ||
+         command.arguments.has("ACTION");
 }
 
 Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
@@ -32,7 +33,7 @@ Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
   }
   if (!command) return fail(command.error());
   const auto* plain = get_if<PlainCommand>(&command->body);
-  if (plain != nullptr && may_be_injected(*plain->row)) return *plain;
+  if (plain != nullptr && may_be_injected(*plain)) return *plain;
   return fail_at(place, text("expected a fault such as hold, cut, partition or crash, found {}",
                              quoted(line)));
 }
@@ -44,6 +45,11 @@ DueFault due_fault(const PlainCommand& fault, const sim::World& world) {
   if (!command) return {.line = to_text(without_duration(fault)), .actions = fail(command.error())};
   if (command->row->actions != nullptr)
     return {to_text(*command), command->row->actions(world, command->arguments)};
+  if (command->arguments.has("ACTION")) {
+    return {to_text(*command),
+            sim::parse_action(command->arguments.text("ACTION"))
+                .transform([](const sim::Action& action) { return Actions{.all = {action}}; })};
+  }
   return {to_text(*command),
           submission_of(*command, world).transform([](const sim::Submit& submit) {
             return Actions{.all = {submit}};

@@ -31,12 +31,10 @@ struct RecordedLines {
 
 class PlayedLines : public explain::EditedRun {
  public:
-  // `player` has played the lines before the first edited one.
-  PlayedLines(RecordedLines& recorded, LinePlayer player, explain::ScenarioEdit edit)
-      : recorded_(recorded),
-        player_(std::move(player)),
-        edit_(std::move(edit)),
-        first_(edit_.empty() ? 0 : edit_.begin()->first) {
+  // `player` has played the lines before `first`.
+  PlayedLines(RecordedLines& recorded, LinePlayer player, std::size_t first,
+              std::optional<explain::ScenarioEdit> edit)
+      : recorded_(recorded), player_(std::move(player)), edit_(std::move(edit)), first_(first) {
     player_.stop_after(4 * recorded.lines.back().end + kMaxExtraLineSteps);
   }
 
@@ -64,7 +62,7 @@ class PlayedLines : public explain::EditedRun {
     }
     out.end = player_.position();
     recorded_.steps_played += out.end - before.position();
-    if (edit_.empty()) check_line(std::move(before));
+    if (!edit_) check_line(std::move(before));
     played_.push_back(std::move(out));
   }
 
@@ -91,10 +89,9 @@ class PlayedLines : public explain::EditedRun {
 
   UserLines lines_for(std::size_t index) {
     const UserLine& own = recorded_.lines[index];
-    const auto edited = edit_.find(index);
-    if (edited == edit_.end()) return {own};
+    if (!edit_ || !edit_->contains(index)) return {own};
     UserLines out;
-    for (const std::string& text : edited->second) {
+    for (const std::string& text : edit_->at(index)) {
       const auto line = parse_line(text);
       has_failed_ = has_failed_ || !line;
       if (line) out.push_back(*line);
@@ -110,7 +107,7 @@ class PlayedLines : public explain::EditedRun {
 
   RecordedLines& recorded_;  // not state
   LinePlayer player_;
-  explain::ScenarioEdit edit_;
+  std::optional<explain::ScenarioEdit> edit_;  // the control has none
   std::size_t first_;
   std::vector<Played> played_;
   std::vector<LinePlayer> checkpoints_;
@@ -122,7 +119,8 @@ class LineReplays : public explain::ScenarioReplays {
   LineReplays(const EditableScenario& scenario, const script::Interpreter& run,
               const RowWords& words)
       : recorded_{run.timeline(), scenario.lines()},
-        unedited_(recorded_, LinePlayer(scenario.config(), LinePlayer::Use::Trial), {}) {
+        unedited_(recorded_, LinePlayer(scenario.config(), LinePlayer::Use::Trial), 0,
+                  std::nullopt) {
     const auto fired = run.conditions().fired(run.timeline(), SIZE_MAX);
     for (const script::FiredFault& one : fired) {
       for (std::size_t i = 1; i <= one.actions; ++i) fired_lines_[one.at + i] = std::nullopt;
@@ -158,9 +156,12 @@ class LineReplays : public explain::ScenarioReplays {
   explain::EditedRun& unedited() override { return unedited_; }
 
   // The pointer is never compared.
-  std::shared_ptr<explain::EditedRun> edited(explain::ScenarioEdit edit) override {
-    const LinePlayer& player = unedited_.player_before(edit.begin()->first);
-    last_ = std::make_shared<PlayedLines>(recorded_, player, std::move(edit));
+  std::shared_ptr<explain::EditedRun> edited(explain::ScenarioEdit edit,
+                                             std::optional<std::uint64_t> seed) override {
+    const std::size_t first = seed ? 0 : edit.begin()->first;
+    last_ = std::make_shared<PlayedLines>(
+        recorded_, seed ? player_with_seed(*seed) : unedited_.player_before(first), first,
+        std::move(edit));
     return last_;
   }
 
@@ -173,11 +174,24 @@ class LineReplays : public explain::ScenarioReplays {
   const PlayedLines* last() const { return last_.get(); }
 
  private:
+  LinePlayer player_with_seed(std::uint64_t seed) const {
+    sim::WorldConfig config = recorded_.timeline.config();
+    config.seed = seed;
+    return {config, LinePlayer::Use::Trial};
+  }
+
+  static Nanos period_of(const UserLine& line) {
+    const auto command = command_of(line);
+    const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+    return plain == nullptr ? Nanos(0) : plain->arguments.duration("PERIOD").value_or(Nanos(0));
+  }
+
   explain::ReplayedLine described(const UserLine& line, const std::string& label) const {
     explain::ReplayedLine out{.row = {label, line.text}, .steps = {line.begin, line.end}};
     out.is_fault = line.kind == UserLine::Kind::Fault || line.kind == UserLine::Kind::WaitingFault;
     if (line.kind == UserLine::Kind::Fault || line.kind == UserLine::Kind::Request)
       out.acts = out.steps;
+    if (line.kind == UserLine::Kind::Fault) out.period = period_of(line);
     out.picks_event = line.kind == UserLine::Kind::Fault && line.end == line.begin + 1 &&
                       !narration::is_act_of_people(recorded_.timeline.action_before(line.end));
     return out;

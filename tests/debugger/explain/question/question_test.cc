@@ -148,7 +148,7 @@ TEST(Question, ALeaseWithATtlOfZeroStillExists) {
   run.play("run 5s");
   const WhyQuestion question = run.ask("L1");
   EXPECT_EQ(question.text, "Why does lease L1 still exist?");
-  EXPECT_THAT(question.found.sentence, HasSubstr("only a leader counts down leases"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("while no leader counts it down"));
   EXPECT_EQ(AskedRun("lease grant 2\nrun 4s").check(question), "the lease has ended");
 }
 

@@ -87,7 +87,10 @@ EVENTS = [
         "Why did {change} reach {w} only after {time}",
         lambda s: any(s.change in s.run.changes(one) and is_about(delay(s, one), s["time"]) for one in received(s)),
     ),
-    state("{w} got revision {i} (?:only )?{time} after a member first had it", lambda s: is_about(delay(s, s.i), s["time"])),
+    state(
+        "Revision {i} took {time} to get from the first member that had it to {w}", lambda s: is_about(delay(s, s.i), s["time"])
+    ),
+    state("The event was not late", lambda s: s.run.times[s.answer.step] - s.run.times[s.answer.links[-2][0]] < 0.1),
     event("{w} gets the event in the next step", lambda s: received(s) != received(s.moved(s.at + 1))),
     state("The write itself was slow", lambda s: s.run.times[s.call.ended] - s.run.times[s.call.step] >= 0.1),
     state("The event is on its way, and .settle", arrives_later),
@@ -285,6 +288,14 @@ def lease_exists(s: Said) -> bool:
     return s.shows(f"{s.furthest} leases", f"lease {asked_lease(s)}")
 
 
+def is_extended(s: Said) -> bool:
+    """A new leader takes over the leases a few milliseconds after its election."""
+    elected = [s.run.times[step] for name, step in s.run.leaders.values() if name == s.n]
+    lease, timeout = asked_lease(s), s.run.election_timeout
+    parts = (ttl_of(s.moved(s.run.granted[lease]), lease), timeout) == (s.i, seconds_in(s["y"]))
+    return parts and is_about(s.i + timeout, s["x"] + " s") and any(abs(one - seconds_in(s["time"])) < 0.1 for one in elected)
+
+
 def is_new_leader(s: Said) -> bool:
     return any(name == s.n and s.run.calls[0].step < step <= s.at for name, step in s.run.leaders.values())
 
@@ -318,6 +329,10 @@ LEASES = [
         "(?:[Tt]he new leader )?{n} (?:becomes the leader, and restarts|restarted) (?:the TTL|it from its last)", is_new_leader
     ),
     state(
+        "At {time}, {n} gave the lease another {x} s: its TTL of {i} s plus the election timeout of (?P<y>[\\d.]+ m?s)",
+        is_extended,
+    ),
+    state(
         "{n} restarted it from its last checkpoint of {i} s",
         lambda s: s.shows(f"{s.n} log", "checkpoint") and abs(int(s.value(f'{s.n}.ttl("{asked_lease(s)}")')) - s.i) <= 1,
     ),
@@ -340,7 +355,7 @@ LEASES = [
         lambda s: s.steps("cut|hold|crash|freeze|disk") and s.steps(f"{s['x']} "),
     ),
     state(
-        "cannot expire, because only a leader counts",
+        "cannot expire while no leader counts it down",
         lambda s: not any(
             s.now(one).role == "leader"
             and s.now(one).term == max(s.now(other).term for other in s.up)

@@ -130,6 +130,11 @@ ELECTIONS = [
     past(r"{n}'s election timeout(?: \({time}\))? fired first", has_fired_first),
     past(r"{n}'s (?:election timeout )?\({time}\)", is_timeout),
     past(r"{n}'s election timeout.* had not fired.* when {m}'s", had_not_campaigned),
+    past(
+        r"{n}'s election timeout \(cut short by its restart\) fire",
+        lambda s: begins_campaign(s)
+        and s.run.times[s.at] - s.run.times[s.steps(f"restart {s.n}")[-1]] < 2 * s.run.election_timeout,
+    ),
     event("It becomes a pre-candidate", lambda s: s.now(s.actor).role == "pre-candidate"),
     event("becomes a candidate in term {t}", lambda s: (s.now(s.actor).role, s.now(s.actor).term) == ("candidate", s.t)),
     past("{n} stopped hearing from the leader {m}", has_lost_leader),
@@ -148,8 +153,8 @@ ELECTIONS = [
         lambda s: (candidate_of(s), s.actor) == (s.m or s["to"], s.n or s["o"]),
     ),
     past(
-        "(?:{ns}|it) had voted for {m}",
-        lambda s: candidate_of(s) and all(s.run.detail(s.at, one, "vote") == s.m for one in s.ns or [s.actor]),
+        "(?:{ns}|it) (?:each )?had voted for (?:{m}|itself)",
+        lambda s: candidate_of(s) and all(s.run.detail(s.at, one, "vote") == (s.m or one) for one in s.ns or [s.actor]),
     ),
     past(
         "(?:{ns}|it) had a more up-to-date log",

@@ -11,7 +11,7 @@ add_library(orrery_session STATIC
   line_wording.cc suggestions.cc
   panel_action.cc scenario_lines.cc scenario_map.cc scenario_previews.cc scenario_panels.cc
   panel_menu.cc panel_scene.cc timeline_strip.cc step_plan.cc waiting.cc saved_view.cc
-  marks/mark_keeper.cc marks/mark_screen.cc marks/presenter.cc marks/slides.cc
+  mark_keeper.cc mark_screen.cc presenter.cc slides.cc figure/slide_export.cc
   figure/code_pane.cc figure/figure_layout.cc figure/listing_request.cc figure/listing_values.cc)
 orrery_unity(orrery_session)
 orrery_precompiled(orrery_session)

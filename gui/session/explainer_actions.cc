@@ -7,7 +7,7 @@
 #include "explain/program_failure.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
-#include "gui/session/marks/mark_keeper.h"
+#include "gui/session/mark_keeper.h"
 #include "gui/session/play_pace.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"

@@ -11,7 +11,7 @@
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/main_event.h"
-#include "gui/session/marks/mark_screen.h"
+#include "gui/session/mark_screen.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/view_steps.h"
 #include "gui/session/waiting.h"

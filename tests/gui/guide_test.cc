@@ -711,7 +711,7 @@ TEST(Branches, TheTimelineMenuListsSwitchesAndComparesBranches) {
   const QString text = q(comparison->picture().text_twin());
   EXPECT_TRUE(text.contains(u"n1"_s) && text.contains(u"n2"_s)) << text.toStdString();
   driver.click(shell.timeline()->branches());
-  driver.choose(u"Mark calm"_s);
+  driver.choose(u"1. calm"_s);
   EXPECT_TRUE(driver.world().member(1).up());
 }
 

@@ -36,10 +36,8 @@ async function stage() {
   await page.type('jump m1');
   assert.equal(await page.text('#told'), headline);
   await page.until('at("panel-watchers").clientWidth > 0');
-  for (const words of ['1. ', 'Change its title']) {
-    if (words === '1. ') await page.click('#branches');
-    await page.click('#menu button', words);
-  }
+  await page.click('#branches');
+  for (const words of ['Rename or delete', '1. ', 'Change its title']) await page.click('#menu button', words);
   await page.driver.insert(kTitle);
   await page.press('Enter');
 }

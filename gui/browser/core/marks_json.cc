@@ -8,9 +8,10 @@
 #include "base/text.h"
 #include "gui/browser/core/browser_text_measurer.h"
 #include "gui/browser/core/picture_json.h"
-#include "gui/session/marks/mark_keeper.h"
-#include "gui/session/marks/presenter.h"
-#include "gui/session/marks/slides.h"
+#include "gui/session/figure/slide_export.h"
+#include "gui/session/mark_keeper.h"
+#include "gui/session/panel_action.h"
+#include "gui/session/presenter.h"
 #include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_file.h"
 
@@ -20,8 +21,9 @@ namespace {
 // An action may move the cursor, so the page asks for the run's state afterwards.
 Json mark_action(PageSession& session, const Json& question) {
   const auto action = question.at("action").get<std::string>();
-  if (action == "marks add") return {{"name", session.marks().mark_here()}};
-  if (action == "marks rewrite") {
+  const std::string verb = gui::parse_panel_action(action).verb;
+  if (verb == "add") return {{"name", session.marks().mark_here()}};
+  if (verb == "rewrite") {
     session.marks().rewrite(question.value("name", ""), question.value("title", ""),
                             question.value("note", ""));
   }

@@ -18,8 +18,8 @@
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/explainer.h"
-#include "gui/session/marks/presenter.h"
 #include "gui/session/panel_scene.h"
+#include "gui/session/presenter.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/timeline_strip.h"
 

@@ -1,4 +1,4 @@
-// Marks and the lecture. The core keeps their state and draws the slide (gui/session/marks). This class passes actions
+// Marks and the lecture. The core keeps their state and draws the slide (gui/session/presenter.h). This class passes actions
 // on, asks for titles and notes, and brings a mark's view back.
 /// <reference path="./globals.d.ts" />
 /* global at, make, MarkExports, openSheet, PicturePanel */
@@ -71,7 +71,7 @@ class Marks {
   }
 
   /**
-   * @param {string} action One of gui/session/marks/mark_keeper.h and presenter.h.
+   * @param {string} action One of gui/session/mark_keeper.h and presenter.h.
    * @param {object} [more]
    */
   async apply(action, more = {}) {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "gui/qt/paint/theme.h"
-#include "gui/session/marks/slides.h"
+#include "gui/session/figure/slide_export.h"
 
 namespace orrery::gui {
 

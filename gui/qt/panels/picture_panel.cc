@@ -27,7 +27,7 @@
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/session/explainer.h"
-#include "gui/session/marks/mark_keeper.h"
+#include "gui/session/mark_keeper.h"
 #include "gui/session/panel_scene.h"
 #include "gui/session/scenario_panels.h"
 

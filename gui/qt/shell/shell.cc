@@ -19,7 +19,7 @@
 #include "gui/qt/shell/headline.h"
 #include "gui/qt/shell/timeline_bar.h"
 #include "gui/session/explainer.h"
-#include "gui/session/marks/presenter.h"
+#include "gui/session/presenter.h"
 #include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {

@@ -4,7 +4,7 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/shell/shell.h"
 #include "gui/scene/views/slide_view.h"
-#include "gui/session/marks/presenter.h"
+#include "gui/session/presenter.h"
 
 namespace orrery::gui {
 

@@ -9,7 +9,7 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/choice_menu.h"
 #include "gui/qt/panels/refresh_coalescer.h"
-#include "gui/session/marks/mark_keeper.h"
+#include "gui/session/mark_keeper.h"
 #include "gui/session/timeline_strip.h"
 
 namespace orrery::gui {

@@ -17,7 +17,7 @@
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/panels/console_panel.h"
-#include "gui/session/marks/slides.h"
+#include "gui/session/figure/slide_export.h"
 #include "platform/files.h"
 #include "script/console/runs/hidden_passwords.h"
 #include "script/console/runs/run_file.h"

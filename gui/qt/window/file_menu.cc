@@ -4,7 +4,7 @@
 #include "gui/qt/start_page/bug_gallery.h"
 #include "gui/qt/window/main_window.h"
 #include "gui/qt/window/window_commands.h"
-#include "gui/session/marks/mark_keeper.h"
+#include "gui/session/mark_keeper.h"
 #include "platform/user_directories.h"
 
 namespace orrery::gui {

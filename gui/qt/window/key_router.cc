@@ -12,7 +12,7 @@
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/start_page/book_page.h"
 #include "gui/qt/start_page/story_page.h"
-#include "gui/session/marks/presenter.h"
+#include "gui/session/presenter.h"
 
 namespace orrery::gui {
 

@@ -14,8 +14,8 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/panels/choice_menu.h"
-#include "gui/session/marks/mark_keeper.h"
-#include "gui/session/marks/presenter.h"
+#include "gui/session/mark_keeper.h"
+#include "gui/session/presenter.h"
 
 namespace orrery::gui {
 

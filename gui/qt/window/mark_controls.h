@@ -1,12 +1,12 @@
 // MarkControls is the window's part in marks: it tells the session what is on the screen, brings a mark's view back,
-// asks for titles and notes, and carries out the actions of gui/session/marks.
+// asks for titles and notes, and carries out the actions of mark_keeper.h and presenter.h.
 #pragma once
 
 #include <QTimer>
 
 #include "gui/qt/window/exports.h"
 #include "gui/qt/window/window_part.h"
-#include "gui/session/marks/mark_screen.h"
+#include "gui/session/mark_screen.h"
 
 namespace orrery::gui {
 

@@ -14,7 +14,7 @@
 #include "gui/scene/source/code_view.h"
 #include "gui/session/explainer.h"
 #include "gui/session/figure/story.h"
-#include "gui/session/marks/mark_keeper.h"
+#include "gui/session/mark_keeper.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {

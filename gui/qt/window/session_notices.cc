@@ -7,7 +7,7 @@
 #include "gui/qt/pages/program_prompt.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "gui/session/marks/presenter.h"
+#include "gui/session/presenter.h"
 
 namespace orrery::gui {
 

@@ -5,7 +5,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/invariant_status.h"
-#include "gui/session/marks/mark_screen.h"
+#include "gui/session/mark_screen.h"
 #include "script/console/lab_questions.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"

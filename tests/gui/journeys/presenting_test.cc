@@ -6,7 +6,7 @@
 #include <QTemporaryDir>
 #include <QXmlStreamReader>
 
-#include "gui/session/marks/presenter.h"
+#include "gui/session/presenter.h"
 #include "platform/files.h"
 #include "tests/gui/journeys/journey.h"
 

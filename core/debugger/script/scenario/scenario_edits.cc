@@ -58,8 +58,8 @@ UserLines with_cluster(UserLines lines, const std::string& cluster) {
 // Marks are no edits, so the lines of an earlier version get today's.
 UserLines with_marks_of(UserLines lines, UserLines source) {
   std::erase_if(lines, [](const UserLine& one) { return one.kind == UserLine::Kind::Mark; });
-  std::erase_if(source, [](const UserLine& one) {
-    return one.is_aside() && one.kind != UserLine::Kind::Mark;
+  std::erase_if(source, [&](const UserLine& one) {
+    return one.is_aside() && one.kind != UserLine::Kind::Mark && !index_of(lines, one.id);
   });
   return with_asides(std::move(lines), source);
 }

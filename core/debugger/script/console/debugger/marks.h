@@ -19,7 +19,7 @@ namespace orrery::script {
 class Arguments;
 class Interpreter;
 
-// What was on the screen. gui/session/marks/mark_screen.h writes and reads the texts.
+// What was on the screen. gui/session/mark_screen.h writes and reads the texts.
 struct MarkScreen {
   std::string view = {};
   std::uint32_t member = 0;  // 0 = the one that the headline is about

@@ -1,4 +1,4 @@
-#include "gui/session/marks/presenter.h"
+#include "gui/session/presenter.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,9 +6,9 @@
 #include "base/text.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
-#include "gui/session/marks/mark_keeper.h"
-#include "gui/session/marks/slides.h"
+#include "gui/session/mark_keeper.h"
 #include "gui/session/panel_action.h"
+#include "gui/session/slides.h"
 
 namespace orrery::gui {
 namespace {
@@ -109,7 +109,9 @@ void Presenter::go_to(const std::string& name) {
   const script::TimelineMark wanted = *mark;
   is_trying_ = false;
   stops_.clear();
-  if (host_.execute(line) && !wanted.is_slide()) host_.marks().show(wanted);
+  host_.stepper().end_play();
+  // Turning a page is not worth a line in the prompt's history.
+  if (host_.execute_quietly(line) && !wanted.is_slide()) host_.marks().show(wanted);
 }
 
 void Presenter::play_to(const script::TimelineMark& mark) {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gui/scene/actions/context_actions.h"
-#include "gui/session/marks/mark_screen.h"
+#include "gui/session/mark_screen.h"
 #include "script/console/syntax/command.h"
 
 namespace orrery::gui {
@@ -41,7 +41,7 @@ class MarkKeeper {
   void keep_answer();
 
   // -- Menus
-  // What can be done with all marks, and then the marks in time order, each with its own actions.
+  // What can be done with all marks, and then the marks in time order.
   std::vector<scene::Choice> choices() const;
   // The actions of the mark to which this command jumps; none for another command.
   std::vector<scene::Choice> choices_of(std::string_view command) const;

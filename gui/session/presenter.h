@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "gui/session/marks/mark_screen.h"
+#include "gui/session/mark_screen.h"
 #include "gui/session/open_run.h"
 
 namespace orrery::gui {

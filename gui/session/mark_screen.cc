@@ -1,4 +1,4 @@
-#include "gui/session/marks/mark_screen.h"
+#include "gui/session/mark_screen.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "gui/session/marks/mark_keeper.h"
+#include "gui/session/mark_keeper.h"
 
 #include <algorithm>
 #include <utility>
@@ -9,7 +9,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
-#include "gui/session/marks/presenter.h"
+#include "gui/session/presenter.h"
 #include "gui/session/scenario_panels.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
@@ -135,15 +135,20 @@ std::vector<scene::Choice> MarkKeeper::choices() const {
   if (host_.interpreter().marks().empty()) return out;
   out.push_back({.icon = scene::Icon::Play, .label = "Present the marks", .look = "marks present"});
   out.push_back({.icon = scene::Icon::Copy, .label = "Export the marks", .more = export_choices()});
-  std::size_t number = 0;
+  std::vector<scene::Choice> jumps;
+  scene::Choice changes{.label = "Rename or delete a mark"};
   for (const script::TimelineMark& mark : host_.interpreter().marks().all()) {
-    const std::string label = scene::truncate_text(mark.label(), kLettersOfAMenuTitle);
-    out.push_back({.icon = mark.warning().empty() ? scene::Icon::Flag : scene::Icon::Warn,
-                   .label = text("{}. {}{}", ++number, label,
-                                 mark.lost.empty() ? "" : " (no longer happens)"),
-                   .then = text("Step {} of {}. {}", mark.position, mark.branch, mark.warning()),
-                   .more = actions_of_mark(mark)});
+    const std::string label =
+        text("{}. {}{}", jumps.size() + 1, scene::truncate_text(mark.label(), kLettersOfAMenuTitle),
+             mark.lost.empty() ? "" : " (no longer happens)");
+    jumps.push_back({.icon = mark.warning().empty() ? scene::Icon::Flag : scene::Icon::Warn,
+                     .label = label,
+                     .then = text("Step {} of {}. {}", mark.position, mark.branch, mark.warning()),
+                     .command = "jump " + mark.name});
+    changes.more.push_back({.label = label, .more = actions_of_mark(mark)});
   }
+  out.push_back(std::move(changes));
+  out.insert(out.end(), jumps.begin(), jumps.end());
   return out;
 }
 

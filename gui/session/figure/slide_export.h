@@ -1,5 +1,4 @@
-// Makes a slide of a mark, for the lecture and for export. An export plays a copy of the run, as a figure does, so the
-// user's cursor stays where it is.
+// Exports a run's marks. It plays a copy of the run, as a figure does, so the user's cursor stays where it is.
 #pragma once
 
 #include <string>
@@ -7,19 +6,10 @@
 
 #include "base/progress_callback.h"
 #include "gui/scene/views/slide_view.h"
-#include "gui/session/marks/mark_screen.h"
 #include "session/file_session.h"
 #include "session/shared_marks.h"
 
 namespace orrery::gui {
-
-// The texts of the mark at `index`, with the headline that is shown beside its view.
-scene::Slide slide_of(const std::vector<script::TimelineMark>& marks, std::size_t index,
-                      const CursorNarration& headline, const ShownView& view);
-// `scene` has the worlds, the evidence, the metrics and the size of the whole slide.
-scene::Picture draw_slide(const scene::Slide& slide, const scene::RunFacts& run,
-                          const ShownView& view, const scene::Scene& scene,
-                          scene::SlideHeight height = scene::SlideHeight::Fixed);
 
 // The size of an exported slide, at a text size of 100 %.
 inline constexpr scene::Size kSlideSize{896, 504};

@@ -429,9 +429,10 @@ void use_plain_names(sim::Timeline& timeline, WhyAnswer& answer) {
 // If any two of three crashes take the quorum, the third one is as much a cause as those that were named.
 std::string note_on_cleared(const std::vector<Intervention>& cleared,
                             const FaultComparison& comparison) {
-  if (comparison.has_groups())
+  if (comparison.has_groups()) {
     return text("The outcome is the same without {}, which were left out in groups.",
                 listed(cleared));
+  }
   if (!comparison.substitutes().empty())
     return text("The outcome is also the same without {}.", listed(cleared));
   return text("Not a cause: {}. The outcome is the same without {}.", listed(cleared),

@@ -74,9 +74,10 @@ std::string verdict_on_substitutes(const FaultComparison& comparison) {
 std::string verdict_on_causes(const FaultComparison& comparison) {
   const ComparedFaults decisive = needed_faults(comparison, true);
   const ComparedFaults lesser = needed_faults(comparison, false);
-  if (decisive.empty())
+  if (decisive.empty()) {
     return lesser.empty() ? verdict_on_substitutes(comparison)
                           : as_sentence(verdict_on_lesser(lesser));
+  }
   const std::string first = verdict_on_decisive(decisive, lesser.empty());
   return lesser.empty() ? first : first + " " + as_sentence(verdict_on_lesser(lesser));
 }

@@ -114,13 +114,13 @@ class Causes(unittest.TestCase):
     def test_the_run_with_a_fix_has_the_users_lines_and_one_more(self):
         lines = [
             "cluster 3 --bug compact_drops_tombstone_at_rev",
-            *"settle; put a 1; put k v1; del k".split("; "),
+            "settle; put a 1; put k v1; del k",
             "compact 4 --batch-limit=1 --crash=n3 --at=compactBeforeSetFinishedCompact",
-            *"restart n3; run 3s; watch k --rev=4 --endpoints=n3; run 1s".split("; "),
+            "restart n3; run 3s; watch k --rev=4 --endpoints=n3; run 1s",
         ]
         scenario = "; ".join(lines)
         listing = after(scenario, answer(scenario, "violation")["with_fix"], "scenario")
-        self.assertEqual(len(re.findall(r"^ *\d+  ", listing, re.MULTILINE)), len(lines) + 1, listing)
+        self.assertEqual(len(re.findall(r"^ *\d+  ", listing, re.MULTILINE)), len(scenario.split("; ")) + 1, listing)
         self.assertRegex(listing, r"perform fix compact_drops_tombstone_at_rev(?s:.*)receives DELETE k")
 
     def test_a_fault_goes_with_its_restart(self):

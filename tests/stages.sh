@@ -31,7 +31,8 @@ orrery=$root/build/bin/orrery stock=$root/tests/stock
 row sweeps ci - "the other cases of the wide sweeps (tests/sweeps/sweeps.cmake), and a short comparison with Debian's etcd" \
   test_release -L '^sweep$'
 row merged ci - "the member, the simulator and the fuzzer compile as one unit each, as in a first build on few cores" check_merged_units
-row benchmarks ci - "the benchmark programs compile" build "$root/build" orrery-bench gui_bench session_bench
+row benchmarks ci - "the benchmark programs compile" build "$root/build" orrery-bench gui_bench session_bench \
+  orrery-window-driver orrery-api-driver
 row sanitized ci - "the tests of parsers and memory management, under AddressSanitizer and UndefinedBehaviorSanitizer" test_sanitized
 row threads full - "the tests of the code that starts threads, under ThreadSanitizer" test_threads
 row clang nightly - "the tests, Qt's too, in a clang build with the same sanitizers" test_clang

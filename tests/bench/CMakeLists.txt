@@ -12,6 +12,7 @@ orrery_program(session_bench EXCLUDE_FROM_ALL ../gui/session/session_bench.cc US
 if(ORRERY_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
   orrery_program(gui_bench EXCLUDE_FROM_ALL ../gui/gui_bench.cc USES gui LINKS Qt6::Test benchmark::benchmark)
+  orrery_program(orrery-window-driver EXCLUDE_FROM_ALL features/window_driver.cc USES gui)
 endif()
 
 # The same load over gRPC for ours and a stock etcd: tests/bench/compare-door.
@@ -20,6 +21,10 @@ orrery_program(orrery-door-load EXCLUDE_FROM_ALL door_load.cc USES proto LINKS $
 # One test's worth of work through the public library, as a user links it: tests/bench/compare-failover.
 orrery_program(orrery-failover EXCLUDE_FROM_ALL failover.cc USES cluster)
 target_include_directories(orrery-failover PRIVATE ${PROJECT_SOURCE_DIR}/core/tools/api/include)
+
+# The public library's side of tests/bench/features/run.
+orrery_program(orrery-api-driver EXCLUDE_FROM_ALL features/api_driver.cc USES cluster)
+target_include_directories(orrery-api-driver PRIVATE ${PROJECT_SOURCE_DIR}/core/tools/api/include)
 
 orrery_program(orrery-hot-paths instructions/hot_paths.cc instructions/parts.cc instructions/worlds.cc
   USES base raft wal backend mvcc sim)

@@ -1,5 +1,5 @@
-// Measures how long the controller takes to save and to open a run with 20 branches and 100,000 steps, to edit a
-// scenario, and to map its outcomes.
+// Measures how long the controller takes to save and to open a run with 20 branches and 100,000 steps, and to map the
+// outcomes of a scenario.
 #include <deque>
 #include <functional>
 #include <string>
@@ -92,21 +92,6 @@ void finish_panels(BenchController& on) {
   while (on.scenario_panels().has_work()) on.scenario_panels().advance();
 }
 
-// The argument is the number of lines. The first put is changed, so all later lines play again.
-void edit_scenario(benchmark::State& state) {
-  BenchController on;
-  on.must("settle");
-  for (std::int64_t line = 2; line < state.range(0); ++line)
-    on.must(line % 2 == 0 ? text("repeat 4 put k% {}", line) : "run 2s");
-  finish_panels(on);
-  for (const auto& iteration : state) {
-    benchmark::DoNotOptimize(&iteration);
-    on.must(text("scenario edit 3 put k {}", on.runs()));
-    finish_panels(on);
-  }
-  count_run(state, on);
-}
-
 // For its memory: run it alone, under `/usr/bin/time -v`.
 void map_long_scenario(benchmark::State& state) {
   BenchController on;
@@ -143,7 +128,6 @@ void map_put(benchmark::State& state, MapWork work) {
   }
 }
 
-BENCHMARK(edit_scenario)->Unit(benchmark::kMillisecond)->Arg(20)->Arg(200)->Iterations(3);
 BENCHMARK_CAPTURE(map_put, first_bands, MapWork::FirstBands)
     ->Unit(benchmark::kMillisecond)
     ->Iterations(3);

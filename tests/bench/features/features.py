@@ -1,0 +1,120 @@
+"""The features that `run` times. Each is a script in the command language, generated for a size and a seed."""
+
+from __future__ import annotations
+
+import random
+import string
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+EVERYWHERE = ("console", "window", "web", "control", "api")
+DEBUGGERS = ("console", "window", "web")
+WITH_FILES = ("console", "window")
+
+
+@dataclass(frozen=True)
+class Case:
+    """Only `work` is timed. `setup` runs first, on a cluster that has settled."""
+
+    work: list[str]
+    setup: list[str] = field(default_factory=list)
+    members: int = 3
+
+
+@dataclass(frozen=True)
+class Input:
+    size: int
+    dice: random.Random
+    folder: Path  # for the case's files
+
+    def word(self, length: int = 8) -> str:
+        return "".join(self.dice.choices(string.ascii_lowercase, k=length))
+
+    def puts(self, count: int) -> list[str]:
+        """In batches with scattered keys, which is the worst case for checkpoints."""
+        batches = [min(20, count - first) for first in range(0, count, 20)]
+        return [f"repeat {batch} put /{self.word()}/% {self.word(30)}" for batch in batches]
+
+    def lines(self, count: int) -> list[str]:
+        """A scenario's lines, with one request each."""
+        keys = [self.word() for _ in range(50)]
+        forms = ["put {} {}", "put {} {}", "get {}", "del {}"]
+        return [self.dice.choice(forms).format(self.dice.choice(keys), self.word()) for _ in range(count)]
+
+    def faults(self) -> list[str]:
+        faults = [f"{self.dice.choice(['crash', 'partition'])} n{self.dice.randint(1, 3)}" for _ in range(self.size)]
+        return [line for fault in faults for line in (f"{fault} for 300ms", f"put {self.word()} 1 &", "run 500ms")]
+
+    def expired_leases(self) -> list[str]:
+        return [f"repeat {self.size} lease grant 5", "run 10s"]
+
+    def keep_alives(self) -> list[str]:
+        return [line for i in range(self.size) for line in ("lease grant 6", f"lease keep-alive L{i + 1} &")]
+
+    def branches(self) -> list[str]:
+        return [line for i in range(self.size) for line in (f"branch b{i}", f"put {self.word()} 1", "switch main")]
+
+    def script(self) -> Path:
+        file = self.folder / "puts.crank"
+        file.write_text("".join(["cluster 3\n", *(f"put /{self.word()} {self.word()}\n" for _ in range(self.size))]))
+        return file
+
+
+@dataclass(frozen=True)
+class Feature:
+    unit: str
+    sizes: tuple[int, int]
+    make: Callable[[Input], Case]
+    interfaces: tuple[str, ...] = EVERYWHERE
+    power: int = 1  # the job itself grows with this power of the size
+
+
+EDIT = ["scenario insert 3 put edited 1"]
+
+
+def marks(given: Input) -> Case:
+    setup = [line for i in range(given.size) for line in (*given.puts(5), f"mark m{i}")]
+    return Case([f"jump m{i}" for i in given.dice.sample(range(given.size), given.size)], setup)
+
+
+def many_edits(given: Input) -> Case:
+    places = [given.dice.randint(3, given.size) for _ in range(10)]
+    return Case([f"scenario edit {place} put {given.word()} 1" for place in places], given.lines(given.size))
+
+
+def save_and_load(given: Input) -> Case:
+    file = given.folder / "run.orrery"
+    return Case([f"save {file}", f"load {file}"], given.puts(given.size))
+
+
+def leased_keys(given: Input) -> Case:
+    work = [f"put {given.word()} 1 --lease=L{i + 1}" for i in range(given.size)]
+    return Case(work, [f"repeat {given.size} lease grant 600"])
+
+
+FEATURES = {
+    "put": Feature("keys", (200, 2_000), lambda one: Case(one.puts(one.size))),
+    "get": Feature("reads", (200, 2_000), lambda one: Case([f"repeat {one.size} get k%"], ["repeat 20 put k% v"])),
+    "value": Feature("bytes", (5_000, 50_000), lambda one: Case([f"repeat 10 put k% {one.word(one.size)}"])),
+    "watch": Feature("watchers", (100, 1_000), lambda one: Case([f"repeat {one.size} watch k &", "put k v", "settle"])),
+    "expire": Feature("leases", (200, 2_000), lambda one: Case(one.expired_leases())),
+    "attach": Feature("leases", (50, 500), leased_keys),
+    "keep-alive": Feature("leases", (5, 50), lambda one: Case([*one.keep_alives(), "run 10s"])),
+    "members": Feature("members", (3, 9), lambda one: Case(one.puts(100), members=one.size)),
+    "wait": Feature("seconds", (30, 300), lambda one: Case([f"run {one.size}s"])),
+    "fault": Feature("faults", (10, 100), lambda one: Case(one.faults())),
+    "back": Feature("keys", (200, 2_000), lambda one: Case(["back"] * 50, one.puts(one.size)), DEBUGGERS),
+    "jump": Feature("marks", (20, 200), marks, DEBUGGERS),
+    "branch": Feature("branches", (20, 200), lambda one: Case(one.branches(), one.puts(20)), DEBUGGERS),
+    "edit": Feature("lines", (30, 300), many_edits, DEBUGGERS),
+    "edit-branches": Feature("branches", (20, 200), lambda one: Case(EDIT, one.puts(20) + one.branches()), DEBUGGERS),
+    "edit-leases": Feature("leases", (200, 2_000), lambda one: Case(EDIT, one.expired_leases()), DEBUGGERS),
+    "edit-reads": Feature("reads", (200, 2_000), lambda one: Case(EDIT, [f"repeat {one.size} get k%"]), DEBUGGERS),
+    "why": Feature("faults", (10, 100), lambda one: Case(["why leader"], [*one.faults(), "settle"]), DEBUGGERS),
+    # The faults, the moments of a put and the steps of a trial each grow with the members.
+    "map-members": Feature("members", (3, 9), lambda one: Case(["outcomes"], ["put a 1"], one.size), DEBUGGERS, 3),
+    "map-leases": Feature("leases", (2, 20), lambda one: Case(["outcomes"], [*one.keep_alives(), "put a 1"]), DEBUGGERS),
+    "save-load": Feature("keys", (200, 2_000), save_and_load, WITH_FILES),
+    "open": Feature("lines", (300, 3_000), lambda one: Case([f":open {one.script()}"]), ("window",)),
+}

@@ -1,0 +1,55 @@
+// Types lines into a real window for tests/bench/features/run. It reads them from standard input, and answers an empty
+// line with "done", or with the first error since the last one. `:open FILE` opens a file as the File menu does.
+#include <iostream>
+#include <string>
+#include <string_view>
+#include <unistd.h>
+
+#include <QApplication>
+#include <QSocketNotifier>
+
+#include "base/allocator.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/window/main_window.h"
+
+namespace orrery::gui {
+namespace {
+
+// Returns the error, or an empty string.
+std::string type_line(MainWindow& window, Session& session, const std::string& line) {
+  constexpr std::string_view kOpen = ":open ";
+  if (line.starts_with(kOpen))
+    return window.open(q(line.substr(kOpen.size()))) ? "" : "the file does not open";
+  return session.execute(q(line)) ? "" : line + ": " + session.error_message().toStdString();
+}
+
+int drive_window() {
+  Session session;
+  const Theme theme(Theme::Mode::Light);
+  apply_theme(theme);
+  MainWindow window(&session, theme);
+  window.resize(1280, 800);
+  window.show_view(WindowView::Debugger);
+  window.show();
+  QSocketNotifier input(STDIN_FILENO, QSocketNotifier::Read);
+  QObject::connect(&input, &QSocketNotifier::activated, &window, [&] {
+    input.setEnabled(false);
+    std::string error;
+    for (std::string line; std::getline(std::cin, line) && !line.empty();) {
+      if (error.empty()) error = type_line(window, session, line);
+      QCoreApplication::processEvents();
+    }
+    std::cout << (error.empty() ? "done" : error) << '\n' << std::flush;
+    std::cin ? input.setEnabled(true) : QCoreApplication::exit();
+  });
+  return QApplication::exec();
+}
+
+}  // namespace
+}  // namespace orrery::gui
+
+int main(int argc, char** argv) {
+  orrery::ask_for_large_pages();
+  const QApplication application(argc, argv);
+  return orrery::gui::drive_window();
+}

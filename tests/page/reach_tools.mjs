@@ -66,6 +66,15 @@ async function maximize() {
   assert.equal(await countPanels(), 6, 'a maximized panel does not outlast its run');
 }
 
+async function leaveEmptyPanelsBehind() {
+  await page.click('#to-requests');
+  for (const line of ['settle', 'lease grant 50']) await page.type(line);
+  await page.click('#tab-leases');
+  await page.type('cluster 3');
+  assert.equal(await page.ask('at("panel-leases").clientWidth'), 0, 'an empty panel does not outlast its run');
+  await page.click('#to-debugger');
+}
+
 async function goToAMinorStep() {
   for (const line of ['until leader != none', 'settle', 'put a 1 &']) await page.type(line);
   for (let i = 0; i < 4; ++i) await page.click('#step');
@@ -95,6 +104,7 @@ try {
   await showTools({ 'raft-logs': /^Key/m, revisions: /keyIndex/, 'interval-tree': /^red/m });
   await filterAndZoom();
   await maximize();
+  await leaveEmptyPanelsBehind();
   await goToAMinorStep();
   await stepWithoutMovingAPanel();
   await showTools({ events: /^Messages$/m, leases: /^Run until/m });

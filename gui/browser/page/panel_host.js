@@ -139,6 +139,8 @@ class PanelHost {
     if (this.generation === this.run.stand.generation) return;
     this.generation = this.run.stand.generation;
     this.filled.clear();
+    // A panel that the user clicked in the last run may have nothing to show in this one.
+    this.opened = new Set([...this.opened].filter((name) => name === 'scenario' || name === this.layout?.focus));
     if (!this.isMaximized) return;
     this.isMaximized = false;
     this.render();

@@ -55,9 +55,17 @@ class Scenario {
     await run.act('stand');
     if (/^(scenario why|outcomes (open|subject|ask))/.test(action)) await this.page.host.revealAnswer();
     this.isApplying = false;
-    if (answer?.has_form && !document.querySelector('dialog[open]')) await this.page.toolbar.forms.openLine((last) => this.apply(last));
+    if (answer?.has_form && !document.querySelector('dialog[open]')) await this.showLineForm();
     if (this.nextMove) await this.apply(this.nextMove);
     return undefined;
+  }
+
+  showLineForm() {
+    return this.page.toolbar.forms.openLine((last) => {
+      // A line's text field does not take the focus from the prompt, to which the dialog may have returned it.
+      this.panels[0].body.focus();
+      return this.apply(last);
+    });
   }
 
   /** @param {string} pasted Lines that the prompt has refused, which the panel shows with their errors. */

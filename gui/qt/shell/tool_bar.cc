@@ -119,7 +119,7 @@ void ToolBar::add_repair_button(Session* session) {
                   [this] { Q_EMIT form_requested(QStringLiteral("restart")); });
   menu->addAction(phrase("Heal all partitions"), this,
                   [session] { session->attempt(QStringLiteral("heal")); });
-  repair_ = new Button(theme_, Button::Kind::Plain, Icon::Down, phrase("Repair"), this);
+  repair_ = new Button(theme_, Button::Kind::Link, Icon::Down, phrase("Repair"), this);
   repair_->setToolTip(phrase("Repair: restart a member, or heal the partitions"));
   connect(repair_, &QAbstractButton::clicked, this, [this, menu] { drop_down(*menu, *repair_); });
   row_->addWidget(repair_);

@@ -66,6 +66,10 @@ class Said:
     def leads(self) -> bool:
         return self.leaders[-1:] == [self.n] and self.log.role(self.n, self.step)[0] == "leader"
 
+    def times_out(self) -> bool:
+        """The log has no line for a pre-candidate that tries again, since its role and term stay the same."""
+        return self.logged("starting a new election") or self.log.role(self.n, self.step - 1)[0] == "pre-candidate"
+
     def has_votes(self) -> bool:
         voters = re.findall(r"n\d", self.words["voters"])
         term = int(self.words["term"])
@@ -103,7 +107,7 @@ CLAIMS: list[tuple[str, Callable[[Said], bool]]] = [
     (rf"{N}, the leader,", lambda s: s.log.role(s.n, s.step)[0] == "leader"),
     (rf"(?:[Tt]he leader|its leader is|forwarded the proposal to) {N}", Said.has_led),
     (rf"{N} (?:renews|receives the last keep-alive for|finds that) L\d", lambda s: s.log.role(s.n, s.step)[0] == "leader"),
-    (rf"(?<!when ){N}'s election timeout(?: \([^)]*\))? fire[sd]", lambda s: s.logged("starting a new election")),
+    (rf"(?<!when ){N}'s election timeout(?: \([^)]*\))? fire[sd]", Said.times_out),
     (rf"{N} (?:has campaigned|campaigned|campaigns)", lambda s: s.logged("starting a new election")),
     (rf"{N} campaigned, but [^;]*; then (?P<m>n\d)'s election timeout", Said.campaigned_before_winner),
     (rf"{N} raised its term to (?P<term>\d+)", lambda s: s.logged(rf"became candidate at term {s.words['term']}$")),

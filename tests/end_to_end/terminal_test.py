@@ -58,6 +58,15 @@ def test_a_dangling_reference_is_shown_at_the_students_lines(orrery, labs, tmp_p
     assert re.search(r"uses memory that was freed, in line \d+: `.*next\.who.*freed in line \d+: `round", " ".join(seen.split()))
 
 
+def test_a_failed_assertion_is_not_blamed_on_an_innocent_line(orrery, labs, tmp_path):
+    solution = (labs / "13-revisions/key/survivors.cc").read_text()
+    mistake = "if (generations_[i].revisions.front().main > at) break;\n"
+    (tmp_path / "survivors.cc").write_text(solution.replace("std::optional<Revision>", mistake + "std::optional<Revision>"))
+    seen = orrery("grade", 13, "survivors.cc", "--see", 1, status=1, with_errors=True)
+    assert "an element that is asked for exists" in seen
+    assert "AddressSanitizer" not in seen
+
+
 def test_a_failed_unit_case_says_that_its_run_is_another_test(orrery, labs):
     assert "a separate test" in orrery("grade", 3, labs / "03-voting/key/wrong/vote-no-logs.cc", status=1)
 

@@ -8,6 +8,10 @@
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/system_calls.h"
 
+// Null unless the checker is linked with AddressSanitizer.
+extern "C" [[gnu::weak]] void unpoison_memory(const volatile void* begin, std::size_t size) __asm__(
+    "__asan_unpoison_memory_region");
+
 namespace orrery::course::function_grader {
 
 namespace {
@@ -28,12 +32,21 @@ int run_point(std::string_view task_name, std::size_t number, std::size_t editio
   ::_exit(0);
 }
 
+// An exception leaves the sanitizer's marks on the frames that it unwinds, because without /proc the sanitizer cannot
+// find the stack to clear them. The next point's variables would then seem to be out of bounds.
+void clear_unwound_frames() {
+  constexpr std::size_t kDepth = 1U << 20U;  // units: bytes
+  if (unpoison_memory == nullptr) return;
+  unpoison_memory(static_cast<const char*>(__builtin_frame_address(0)) - kDepth, kDepth);
+}
+
 // Only the sanitizer's report matters (memory_errors.h). It reads the program's file, which shut_in() would forbid.
 int run_sanitized(std::string_view task_name, std::size_t number) {
   const Task* task = find_task(task_name);
   if (task == nullptr) return 1;
   for (const GradedPoint& point : task->points) {
     try_point({.rule = point.rule, .cases = point.cases, .added = point.added});
+    clear_unwound_frames();
   }
   if (number < task->points.size()) try_point(task->points[number]);
   return 0;

@@ -275,7 +275,7 @@ void FormDialog::submit() {
   if (!as_text_->isHidden()) {
     accept();
     return session_->scenario_panels().apply(std::string(kChangeLineAction) +
-                                             joined(*commands, "\n"));
+                                             orrery::joined(*commands, "\n"));
   }
   hide();
   const QPointer<FormDialog> alive(this);

@@ -14,6 +14,8 @@ namespace {
 
 // Without its fault, a line such as `until n1.status == down` can wait for very long.
 constexpr std::size_t kMaxExtraLineSteps = 200'000;
+// Many seeds are tried, and with most of them a line such as `until leader == n3` never ends.
+constexpr std::size_t kMaxExtraStepsBySeed = 2'000;
 
 // What all replays of one scenario share.
 struct RecordedLines {
@@ -38,6 +40,9 @@ class PlayedLines : public explain::EditedRun {
     player_.stop_after(4 * recorded.lines.back().end + kMaxExtraLineSteps);
   }
 
+  // A line that takes much longer than it did in the run then fails the replay.
+  void limit_each_line() { limits_each_line_ = true; }
+
   std::size_t next_line() const override { return first_ + played_.size(); }
   bool has_failed() const override { return has_failed_; }
   std::span<const explain::LineSteps> steps_of(std::size_t line) const override {
@@ -51,6 +56,8 @@ class PlayedLines : public explain::EditedRun {
     if (recorded_.is_canceled || has_failed_) return;
     LinePlayer before = player_;
     Played out{.lines = lines_for(next_line())};
+    if (const UserLine& own = recorded_.lines[next_line()]; limits_each_line_)
+      player_.stop_after(player_.position() + 10 * (own.end - own.begin) + kMaxExtraStepsBySeed);
     for (UserLine& line : out.lines) {
       const Nanos began = player_.world().now();
       if (!player_.play(line, {std::bind_front(&RecordedLines::goes_on, &recorded_)})) {
@@ -112,6 +119,7 @@ class PlayedLines : public explain::EditedRun {
   std::vector<Played> played_;
   std::vector<LinePlayer> checkpoints_;
   bool has_failed_ = false;
+  bool limits_each_line_ = false;
 };
 
 class LineReplays : public explain::ScenarioReplays {
@@ -162,6 +170,7 @@ class LineReplays : public explain::ScenarioReplays {
     last_ = std::make_shared<PlayedLines>(
         recorded_, seed ? player_with_seed(*seed) : unedited_.player_before(first), first,
         std::move(edit));
+    if (seed) last_->limit_each_line();
     return last_;
   }
 

@@ -80,8 +80,7 @@ void MarkKeeper::show(const script::TimelineMark& mark) {
   shown_view_ = marked_view(mark.screen, host_.cursor_narration().evidence, host_.world());
   host_.select({});
   host_.select(shown_view_.selected);
-  if (scene::picture_row(shown_view_.name).of_one)
-    host_.view_members().hold(std::array{shown_view_.member, shown_view_.member});
+  host_.view_members().hold(std::array{shown_view_.member, shown_view_.member});
   host_.presenter().arrive_at(mark.name);
   host_.notify(FrontEnd::Change::Cursor);
   // The panels have followed the cursor by now, so they keep what the front end then applies.

@@ -168,6 +168,9 @@ script::MarkScreen screen_of(const ShownView& view, const CursorNarration& headl
   if (usual.evidence != headline.evidence)
     about.push_back(evidence_text(headline.evidence, position));
   out.about = joined(about, " ");
+  // A view of all members can still describe one of them.
+  if (marked_view(out, headline.evidence, timeline.world()).member != view.member)
+    out.member = view.member;
   return out;
 }
 

@@ -192,6 +192,14 @@ const server::BugRow* bug_named_by(const std::string& word) {
   return bug_catalog::is_issue_reference(word) || first->name == word ? first : nullptr;
 }
 
+// Opening processes events, so a file that takes long shows its progress in the window.
+void show_if_opening_is_slow(MainWindow& window) {
+  constexpr std::chrono::milliseconds kLongestWaitForWindow(300);
+  QTimer::singleShot(kLongestWaitForWindow, &window, [&window] {
+    if (window.isHidden()) window.show();
+  });
+}
+
 int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   Session session;
   const Theme theme(order.mode, order.scale);
@@ -203,11 +211,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   window.remember_settings();
   override_saved_settings(window, parser, order);
   window.set_motion(Motion::Moves);
-  // Opening processes events, so a file that takes longer than this shows its progress in the window.
-  constexpr std::chrono::milliseconds kLongestWaitForWindow(300);
-  QTimer::singleShot(kLongestWaitForWindow, &window, [&window] {
-    if (window.isHidden()) window.show();
-  });
+  show_if_opening_is_slow(window);
   QStringList given = parser.positionalArguments();
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
   const std::string word = given.size() == 1 ? given.front().toStdString() : "";

@@ -101,8 +101,6 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "remedy") return show_remedy(leading_number<std::size_t>(argument) - 1);
   choose_question_by(verb, trimmed(action.substr(action.find(verb) + verb.size())));
   choose_links(verb, argument);
-  if (verb == "marks") host_.marks().keep_answer();
-  model_.is_kept = verb == "marks" || (model_.is_kept && verb != "story" && verb != "details");
   if (job_) model_.tests = tests_after(verb, model_.tests);
   if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
   if (verb == "uncompare") featured_.clear();
@@ -125,10 +123,15 @@ void Explainer::choose_question_by(std::string_view verb, std::string_view argum
 }
 
 void Explainer::choose_links(std::string_view verb, std::string_view argument) {
+  if (verb == "marks") {
+    host_.marks().keep_answer();
+    model_.is_kept = true;
+  }
   const std::size_t story = leading_number<std::size_t>(argument) - 1;
   if (verb != "details" && (verb != "story" || story >= model_.answer.stories.size())) return;
   if (verb == "details") model_.shows_details = !model_.shows_details;
   if (verb == "story") model_.story = story;
+  model_.is_kept = false;
   is_held_ = is_open_;
   link_.reset();
   if (model_.problem.empty() && is_open_) list_links();

@@ -89,9 +89,11 @@ void Narrator::narrate_again() {
 
 const CursorNarration& Narrator::cursor_narration() const {
   if (cursor_narration_) return *cursor_narration_;
-  if (marked_ && host_.explainer().headline_link() == nullptr && !host_.lab_player().hides_commit())
+  if (marked_ && host_.explainer().headline_link() == nullptr &&
+      !host_.lab_player().hides_commit()) {
     return cursor_narration_.emplace(
         headline_of(*marked_, host_.timeline(), host_.branch_summary()));
+  }
   CursorNarration& out = cursor_narration_.emplace(narrate_cursor());
   if (out.comparison && host_.lab_player().hides_commit()) out.telling.sentence.why.clear();
   if (stepped_events_ > 1U && host_.explainer().headline_link() == nullptr) {

@@ -25,6 +25,7 @@ std::vector<std::size_t> stops_between(const narration::BranchSummary& summary, 
   }
   const std::size_t count = std::min(all.size(), kMaxStopsBetweenMarks);
   std::vector<std::size_t> out;
+  out.reserve(count);
   for (std::size_t i = 0; i < count; ++i)
     out.push_back(all[(2 * i + 1) * all.size() / (2 * count)]);
   return out;

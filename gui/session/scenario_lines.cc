@@ -175,8 +175,8 @@ void ScenarioLinesPanel::apply(const PanelAction& action) {
       host_.transcript().note("The last edit is undone.");
   } else if (verb == "cancel") {
     model_.draft.reset();
-  } else if (verb == "text") {
-    if (model_.draft) model_.draft->is_in_form = false;
+  } else if (verb == "text" && model_.draft) {
+    model_.draft->is_in_form = false;
   } else if (verb == "add" || verb == "paste") {
     const std::size_t last = model_.rows.size() - 1;
     model_.draft = {.at = (verb == "add" ? last : model_.selected.value_or(last)) + 1,

@@ -23,9 +23,9 @@ scene::Picture draw_timeline(const Controller& controller, const scene::Scene& s
       flags.push_back({static_cast<std::size_t>(*one.broken_at), "always " + one.name, true});
   }
   for (const script::TimelineMark& mark : controller.interpreter().marks().all()) {
-    if (script::is_on_current_branch(controller.timeline(), mark))
-      flags.push_back({mark.position, scene::truncate_text(mark.label(), kLettersOfAFlag), false,
-                       "jump " + mark.name});
+    if (!script::is_on_current_branch(controller.timeline(), mark)) continue;
+    flags.push_back({mark.position, scene::truncate_text(mark.label(), kLettersOfAFlag), false,
+                     "jump " + mark.name});
   }
   std::ranges::stable_sort(flags, {}, &scene::TimelineFlag::position);
   return scene::draw_landmarks(controller.timeline(), controller.branch_summary(),

@@ -130,9 +130,10 @@ void TimelineBar::show_branches() {
   menu->addAction(phrase("New branch here"), this, [this] { session_->execute(u"branch"_s); });
   menu->addSeparator();
   // All marks are in one list, however long it is.
-  for (const scene::Choice& row : session_->marks().choices())
+  for (const scene::Choice& row : session_->marks().choices()) {
     add_choices(*menu, {row}, *theme_,
                 [this](const scene::Choice& choice) { session_->take(choice); });
+  }
   menu->popup(branches_->mapToGlobal(QPoint(0, -menu->sizeHint().height())));
 }
 

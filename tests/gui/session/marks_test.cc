@@ -206,7 +206,6 @@ class MarkedSession {
 
   // Returns how many marks still have their first screen.
   std::size_t check() {
-    const std::string branch = on_.branch().name;
     on_.type("save " + on_.path("a.orrery") + "|save " + on_.path("a.crank"));
     std::vector<script::TimelineMark> in_script;
     for (const auto& one : on_.interpreter().marks().all()) {

@@ -224,7 +224,8 @@ def main():
                     wrong += 1
                     print(f"seed {seed}, {way}, WRONG {error}\n{transcript}\nbash ran: {calls}\n")
     for way, number in marked.items():
-        print(f"{way}: {number} of {tried[way]} transcripts are marked for other reasons than a bare value ({100 * number / max(tried[way], 1):.1f} %)")
+        percent = 100 * number / max(tried[way], 1)
+        print(f"{way}: {number} of {tried[way]} transcripts are marked for other reasons than a bare value ({percent:.1f} %)")
     print(f"{wrong} ran other commands than bash")
     return 1 if wrong or marked["scenario"] > 0.05 * count or marked["pipe"] > 0.1 * count else 0
 

@@ -145,7 +145,7 @@ void PastedOutput::take(std::string_view line) {
   const bool is_value = lines_due_ > 0 || awaits_bare_value_;
   if (line.empty() && !is_value) return;
   awaits_bare_value_ = false;
-  if (!has_several_commands_) awaits_unknown_value_ = false;
+  awaits_unknown_value_ &= has_several_commands_;
   if (lines_due_ > 0) {
     --lines_due_;
   } else if (line == "PUT" || line == "DELETE") {

@@ -182,11 +182,10 @@ Result<void> Matcher::element(const UsageElement& element) {
       return unexpected_here();
     case ElementKind::Repeat: {
       // A flag must not pass for one more of the element.
-      const auto once = [&] {
-        return sequence(element.branches.front()).and_then([&] { return flags(); });
-      };
-      auto done = once();
-      while (done && starts(element)) done = once();
+      const auto take_flags = [&] { return flags(); };
+      auto done = sequence(element.branches.front()).and_then(take_flags);
+      while (done && starts(element))
+        done = sequence(element.branches.front()).and_then(take_flags);
       if (done) note(element);
       return done;
     }

@@ -119,6 +119,19 @@ TEST(Marks, StayAndSaySoWhenTheirEventNoLongerHappens) {
   EXPECT_EQ(on.mark("queued").warning(), "");
 }
 
+TEST(Marks, FollowAnEventThatMovesToTheLineAbove) {
+  MarkingUser on;
+  on.type("cluster 1 --snapshot-count 10|settle");
+  for (int i = 0; i < 12; ++i) on.type(text("put k{} v", i));
+  on.narrator().set_detail(scene::StepGranularity::Engineer);
+  while (!on.headline().starts_with("n1 creates a Raft snapshot")) ASSERT_TRUE(on.execute("back"));
+  const std::string event = on.headline();
+  on.type("mark snapshot|scenario insert 3 put first v");
+  EXPECT_EQ(on.mark("snapshot").lost, "");
+  on.type("jump snapshot");
+  EXPECT_EQ(on.headline(), event);
+}
+
 TEST(Marks, AreListedInTimeOrderAndCanBeRenamedAndDeleted) {
   MarkingUser on;
   on.type("cluster 3|settle|mark zeta|put a 1|mark Setup: 12 keys, 8 watchers|put b 1|mark alpha");

@@ -163,7 +163,7 @@ void move_marks(const EditedBranch& edit, script::MarkSet& marks) {
   const std::string& branch = edit.old_timeline.branches()[edit.no].name;
   const auto old_lines = mark_lines_by_name(edit.old_lines);
   const auto lines = mark_lines_by_name(edit.lines);
-  const auto is_written_anew = [&](const std::string& name, const UserLine& line) {
+  const auto is_rewritten = [&](const std::string& name, const UserLine& line) {
     return !old_lines.contains(name) || old_lines.at(name)->text != line.text;
   };
   std::optional<MarkMover> mover;
@@ -182,7 +182,7 @@ void move_marks(const EditedBranch& edit, script::MarkSet& marks) {
     TimelineMark mark = mark_in(line, branch);
     if (mark.name.empty()) {
       mark.name = marks.unused_name();
-    } else if (lines.at(mark.name) != &line || !is_written_anew(mark.name, line)) {
+    } else if (lines.at(mark.name) != &line || !is_rewritten(mark.name, line)) {
       continue;
     }
     marks.put(mark);

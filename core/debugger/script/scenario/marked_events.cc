@@ -42,6 +42,15 @@ std::optional<std::size_t> counterpart(const std::vector<LineEvent>& old, const 
   return after[std::min(place, after.size() - 1)];
 }
 
+// An event that comes with every hundredth entry, such as a snapshot, moves up when an edit adds an entry.
+std::optional<std::size_t> moved_up(LineEvents& old, std::size_t old_line, const LineEvent& wanted,
+                                    LineEvents& now, std::size_t line) {
+  if (old_line == 0 || line == 0) return std::nullopt;
+  if (!steps_like(old.of_line(old_line - 1), wanted, &LineEvent::sentence).empty())
+    return std::nullopt;
+  return find_sentence(now, line - 1, wanted.sentence);
+}
+
 }  // namespace
 
 std::vector<LineEvent> LineEvents::narrate_steps(std::size_t begin, std::size_t end) {
@@ -80,7 +89,8 @@ std::optional<std::size_t> find_same_event(LineEvents& old, std::size_t old_line
   return counterpart(before, wanted, after, &LineEvent::outline, true)
       .or_else([&] { return counterpart(before, wanted, after, &LineEvent::sentence, false); })
       .or_else([&] { return counterpart(before, wanted, after, &LineEvent::kind, true); })
-      .or_else([&] { return find_sentence(now, line + 1, wanted.sentence); });
+      .or_else([&] { return find_sentence(now, line + 1, wanted.sentence); })
+      .or_else([&] { return moved_up(old, old_line, wanted, now, line); });
 }
 
 std::optional<std::size_t> find_sentence(LineEvents& events, std::size_t line,

@@ -43,7 +43,7 @@ class LineEvents {
   std::map<std::size_t, std::vector<LineEvent>> by_line_;
 };
 
-// The step of `now`, in `line` or the next one, with the event that `old` has at `position` in `old_line`. If the
+// The step of `now`, in `line` or one beside it, with the event that `old` has at `position` in `old_line`. If the
 // old line is gone, a merely similar event belongs to another request, and does not count.
 std::optional<std::size_t> find_same_event(LineEvents& old, std::size_t old_line,
                                            std::size_t position, LineEvents& now, std::size_t line,

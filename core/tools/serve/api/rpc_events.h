@@ -127,8 +127,11 @@ class Mailbox {
   // Returns all queued events, waiting up to `timeout` if there are none.
   std::vector<T> take(Nanos timeout) {
     std::unique_lock lock(mutex_);
-    filled_.wait_for(lock, std::chrono::nanoseconds(timeout.value()),
-                     [this] { return !items_.empty(); });
+    // Even a wait of no length puts the thread to sleep, for about 50 microseconds.
+    if (timeout > Nanos(0)) {
+      filled_.wait_for(lock, std::chrono::nanoseconds(timeout.value()),
+                       [this] { return !items_.empty(); });
+    }
     return std::exchange(items_, {});
   }
 

@@ -1,6 +1,6 @@
 orrery_library(client
   SOURCES
-    client.cc context.cc decision.cc external_client_text.cc external_clients.cc v2_watch.cc
+    client.cc context.cc decision.cc external_client_text.cc external_clients.cc lease_calls.cc v2_watch.cc
     concurrency/lock_program.cc concurrency/lock_requests.cc concurrency/observe_program.cc concurrency/stm_program.cc
     connections/connection.cc connections/retry.cc connections/unary_call.cc etcdctl/command.cc
     etcdctl/compound_calls.cc etcdctl/each_endpoint.cc etcdctl/keep_alive_command.cc etcdctl/lock_command.cc

@@ -84,6 +84,7 @@ class Client {
   const OrderedMap<std::uint64_t, Call>& calls() const { return state_.calls; }
   // The numbers of the pending calls.
   const OrderedMap<std::uint64_t, bool>& open_calls() const { return state_.open_calls; }
+  const LeaseCalls& lease_calls() const { return state_.lease_calls; }
   const OrderedMap<std::uint64_t, Watch>& watches() const { return state_.watches; }
   const Watch* find_watch(std::string_view name) const;
   // The first watch on this stream, or null.

@@ -18,6 +18,7 @@
 #include "sim/client/connections/process.h"
 #include "sim/client/decision.h"
 #include "sim/client/external_clients.h"
+#include "sim/client/lease_calls.h"
 #include "sim/client/programs/program.h"
 
 namespace orrery::client {
@@ -78,6 +79,7 @@ struct ClientState {
 
   OrderedMap<std::uint64_t, Call> calls = {};
   OrderedMap<std::uint64_t, bool> open_calls = {};
+  LeaseCalls lease_calls = {};  // not state: an index of `calls`
   std::uint64_t next_call = 1;
   OrderedMap<std::string, std::string> kept_tokens = {};  // by user name
 

@@ -17,14 +17,6 @@ using sim::World;
 
 constexpr std::int64_t kSecond = 1'000'000'000;
 
-// Returns the lease ID and the TTL that the response guarantees.
-std::pair<LeaseId, std::int64_t> promised(const rpc::Response& response) {
-  const auto* group = get_if<rpc::LeaseResponse>(&response);
-  if (const auto* grant = get_if<rpc::LeaseGrantResponse>(group)) return {grant->id, grant->ttl};
-  if (const auto* kept = get_if<rpc::LeaseKeepAliveResponse>(group)) return {kept->id, kept->ttl};
-  return {};
-}
-
 // Returns how far the fastest clock has gained on the world's since the grant or renewal was requested.
 Nanos gained_since(const World& world, Nanos requested_at) {
   Nanos max_gain;
@@ -237,10 +229,9 @@ bool was_revoked_by_a_client(const World& world, LeaseId lease) {
 std::vector<LeasePromise> promises_of(const World& world, LeaseId lease) {
   std::vector<LeasePromise> out;
   for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) {
-      if (!call.answer || call.answer->error) continue;
-      const auto [id, ttl] = promised(call.answer->response);
-      if (id != lease || ttl <= 0) continue;
+    for (const std::uint64_t number : client->lease_calls().promises(lease)) {
+      const client::Call& call = *client->calls().find(number);
+      const auto [id, ttl] = client::promised_lease(call.answer->response);
       out.push_back({text("`{}` of c{}", call.line, no), id, call.invoked, ttl,
                      gained_since(world, call.invoked), *call.returned});
     }

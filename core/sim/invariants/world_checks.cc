@@ -1,6 +1,7 @@
 #include "sim/invariants/world_checks.h"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
 #include <map>
 #include <utility>
@@ -132,18 +133,6 @@ mvccpb::Event remembered(mvccpb::Event event) {
   return event;
 }
 
-// What the events say about a key at a revision; nothing = absent.
-const mvccpb::KeyValue* state_at(const std::vector<mvccpb::Event>& events, BytesView key,
-                                 std::int64_t revision) {
-  const mvccpb::KeyValue* found = nullptr;
-  for (const mvccpb::Event& event : events) {
-    if (event.kv.mod_revision > revision) break;
-    if (event.kv.key.view() != key) continue;
-    found = event.type == mvccpb::EventType::Delete ? nullptr : &event.kv;
-  }
-  return found;
-}
-
 std::int64_t revision_of(const rpc::Response& response) {
   const rpc::ResponseHeader* header = rpc::header_of(response);
   return header == nullptr ? 0 : header->revision;
@@ -177,33 +166,58 @@ std::int64_t first_revision_of(const std::vector<AcknowledgedWrite>& writes) {
   return out;
 }
 
-// Returns the highest revision that any client had received before a request of this moment could reach a member.
-std::int64_t highest_revision_before(const World& world, Nanos sent) {
-  // A script's next request leaves at the very instant at which the previous response arrives.
-  const Nanos moment = sent + (world.config().settings.network.call_latency > Nanos(0) ? 1 : 0);
-  std::int64_t highest_revision = 1;
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) {
-      if (!call.returned || *call.returned >= moment || !call.answer || call.answer->error) {
-        continue;
+// What a read is checked against: the events of each key, and the revisions that clients have been told.
+class ReadHistory {
+ public:
+  ReadHistory(const World& world, const std::vector<mvccpb::Event>& events) {
+    for (const mvccpb::Event& event : events) by_key_[event.kv.key.view()].push_back(&event);
+    for (const auto& [no, client] : world.clients()) {
+      for (const auto& [number, call] : client->calls()) {
+        if (call.answer && !call.answer->error && still_counts(world, call))
+          told_.emplace_back(*call.returned, revision_of(call.answer->response));
       }
-      if (still_counts(world, call))
-        highest_revision = std::max(highest_revision, revision_of(call.answer->response));
     }
+    std::ranges::sort(told_);
+    std::int64_t highest = 1;
+    for (auto& [returned, revision] : told_) revision = highest = std::max(highest, revision);
   }
-  return highest_revision;
-}
+
+  // Null if the key does not exist at that revision.
+  const mvccpb::KeyValue* state_at(BytesView key, std::int64_t revision) const {
+    const auto found = by_key_.find(key);
+    if (found == by_key_.end()) return nullptr;
+    const auto later = std::ranges::partition_point(
+        found->second, [&](const mvccpb::Event* one) { return one->kv.mod_revision <= revision; });
+    if (later == found->second.begin()) return nullptr;
+    const mvccpb::Event& last = **std::prev(later);
+    return last.type == mvccpb::EventType::Delete ? nullptr : &last.kv;
+  }
+
+  // The highest revision that any client had received before this moment.
+  std::int64_t highest_revision_before(Nanos moment) const {
+    const auto later =
+        std::ranges::partition_point(told_, [&](const auto& one) { return one.first < moment; });
+    return later == told_.begin() ? 1 : std::prev(later)->second;
+  }
+
+ private:
+  std::map<BytesView, std::vector<const mvccpb::Event*>> by_key_;
+  std::vector<std::pair<Nanos, std::int64_t>> told_;  // by time: the highest revision until then
+};
 
 // A single-key read, against the history: linearizable reads are no older than what anybody knew when they began.
-void check_read(const World& world, const std::vector<mvccpb::Event>& events,
-                const client::Call& call, Violations& out) {
+void check_read(const World& world, const ReadHistory& history, const client::Call& call,
+                Violations& out) {
   const auto* range = get_if<rpc::RangeRequest>(&call.request);
   if (range == nullptr || !range->range_end.empty() || range->revision < 0) return;
   if (!call.answer || call.answer->error || !still_counts(world, call)) return;
   const auto& response = get<rpc::RangeResponse>(call.answer->response);
   const bool is_current = range->revision == 0;
   const std::int64_t revision = is_current ? response.header.revision : range->revision;
-  const std::int64_t highest_revision = highest_revision_before(world, call.invoked);
+  // A script's next request leaves at the very instant at which the previous response arrives.
+  const bool takes_time = world.config().settings.network.call_latency > Nanos(0);
+  const std::int64_t highest_revision =
+      history.highest_revision_before(call.invoked + (takes_time ? 1 : 0));
   if (is_current && !range->serializable && revision < highest_revision) {
     out.push_back({"LinearizableReads",
                    text("`{}` returned revision {}, but a client had seen "
@@ -212,7 +226,7 @@ void check_read(const World& world, const std::vector<mvccpb::Event>& events,
                    {.keys = {std::string(range->key.view())}}});
   }
   if (range->count_only || range->keys_only) return;
-  const mvccpb::KeyValue* expected = state_at(events, range->key.view(), revision);
+  const mvccpb::KeyValue* expected = history.state_at(range->key.view(), revision);
   const bool equal = expected == nullptr
                          ? response.kvs.empty()
                          : response.kvs.size() == 1 && remembered(response.kvs[0]) == *expected;
@@ -428,8 +442,9 @@ Violations WorldChecks::run_violations(const World& world, Index least) const {
   }
   if (!has_pending_request(world)) return out;
   const std::vector<mvccpb::Event> events(history_.begin(), history_.end());
+  const ReadHistory reads(world, events);
   for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) check_read(world, events, call, out);
+    for (const auto& [number, call] : client->calls()) check_read(world, reads, call, out);
   }
   check_watches(world, {.events = events, .compact_revision = compacted}, earlier_watches_, out);
   return out;

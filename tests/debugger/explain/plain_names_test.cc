@@ -2,8 +2,10 @@
 #include "explain/narration/plain_names.h"
 
 #include "base/text.h"
+#include "explain/narration/granted_leases.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/why/why.h"
+#include "sim/world_lookups.h"
 #include "tests/debugger/explain/explained_run.h"
 
 namespace orrery::explain::testing {
@@ -12,7 +14,7 @@ namespace {
 TEST(PlainNames, IdsAreReplacedButKeysAndValuesAreNot) {
   const ExplainedRun run("lease grant 60\nlease grant 70");
   const sim::World& world = run.timeline().world();
-  const std::string lease = text("{:x}", narration::granted_leases(world).at(1).value());
+  const std::string lease = text("{:x}", narration::GrantedLeases(world).id_of(2).value());
   const std::string member = text("{:x}", world.member(2).id().value());
   const auto plain = [&](const std::string& some) {
     return narration::with_plain_names(some, world);
@@ -26,11 +28,28 @@ TEST(PlainNames, IdsAreReplacedButKeysAndValuesAreNot) {
             "n2 has entry 4 of term 3, but entry 4 of term 2 was");
 }
 
+TEST(PlainNames, LeasesOfSeveralClientsAreNumberedInTheOrderOfTheirResponses) {
+  const ExplainedRun run(
+      "as c3: lease grant 61\nlease grant 62\nas c2: lease grant 63\nas c3: lease grant 64\n"
+      "lease grant 65\nlease revoke L2");
+  const sim::World& world = run.timeline().world();
+  const narration::GrantedLeases leases(world);
+  ASSERT_EQ(leases.size(), 5U);
+  for (const std::size_t number : {1U, 3U, 4U, 5U}) {
+    const LeaseId id = leases.id_of(number);
+    const lease::Lease* lease = sim::find_furthest(world)->lessor.find(id);
+    ASSERT_NE(lease, nullptr);
+    EXPECT_EQ(lease->ttl, 60 + static_cast<std::int64_t>(number));
+    EXPECT_EQ(leases.number_of(id), number);
+  }
+  EXPECT_EQ(leases.number_of(LeaseId(7)), 0U);
+}
+
 TEST(PlainNames, ALabelNamesALeaseBeforeItIsCut) {
   const ExplainedRun run("lease grant 60\nlease grant 70");
   const sim::World& world = run.timeline().world();
   const rpc::LeaseRequest renewal =
-      rpc::LeaseKeepAliveRequest{.id = narration::granted_leases(world).at(1)};
+      rpc::LeaseKeepAliveRequest{.id = narration::GrantedLeases(world).id_of(2)};
 
   EXPECT_EQ(narration::request_label(world, renewal), "renew lease L2");
 }

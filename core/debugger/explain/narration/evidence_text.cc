@@ -6,6 +6,7 @@
 
 #include "base/strings/split.h"
 #include "explain/narration/evidence.h"
+#include "explain/narration/granted_leases.h"
 #include "explain/narration/key_and_entry_format.h"
 #include "explain/narration/plain_names.h"
 #include "sim/world_lookups.h"
@@ -109,9 +110,9 @@ class NameReader {
   void read_lease(std::string_view name) {
     constexpr std::size_t kLongestHexWord = 8;
     if (const auto number = name.starts_with('L') ? whole_number(name.substr(1)) : std::nullopt) {
-      const std::vector<LeaseId> all = granted_leases(world_);
+      const GrantedLeases all(world_);
       if (*number < 1 || *number > all.size()) return;
-      const LeaseId lease = all[static_cast<std::size_t>(*number) - 1];
+      const LeaseId lease = all.id_of(static_cast<std::size_t>(*number));
       out_.add({.kind = NamedKind::Lease, .number = static_cast<std::uint64_t>(lease.value())});
       return;
     }

@@ -1,10 +1,13 @@
 #include "explain/narration/plain_names.h"
 
 #include <algorithm>
-#include <tuple>
+#include <cstdint>
+#include <optional>
+#include <vector>
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "explain/narration/granted_leases.h"
 
 namespace orrery::narration {
 namespace {
@@ -12,11 +15,6 @@ namespace {
 // A shorter word could be a number, or an ID that the user chose as a name.
 constexpr std::size_t kShortestId = 12;
 constexpr std::string_view kHexDigits = "0123456789abcdef";
-
-const rpc::LeaseGrantResponse* grant_in(const client::Call& call) {
-  if (!call.answer || call.answer->error) return nullptr;
-  return get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call.answer->response));
-}
 
 // Whether the word that follows is a key or a value.
 bool leads_to_user_text(std::string_view before) {
@@ -33,7 +31,7 @@ bool leads_to_user_text(std::string_view before) {
 std::string name_of_id(std::string_view before, std::uint64_t id, const sim::World& world) {
   if (leads_to_user_text(before) && !before.ends_with("--lease=")) return {};
   if (const std::uint32_t member = world.number_of(NodeId(id))) return text("n{}", member);
-  const std::size_t lease = granted_leases(world, LeaseId(static_cast<std::int64_t>(id))).size();
+  const std::size_t lease = GrantedLeases(world).number_of(LeaseId(static_cast<std::int64_t>(id)));
   return lease == 0 ? "" : text("L{}", lease);
 }
 
@@ -53,37 +51,6 @@ void spell_out_entries(std::string& sentence) {
 }
 
 }  // namespace
-
-std::optional<Nanos> time_of_grant(const sim::World& world, LeaseId id) {
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) {
-      const auto* grant = grant_in(call);
-      if (grant != nullptr && grant->id == id) return call.returned;
-    }
-  }
-  return std::nullopt;
-}
-
-std::vector<LeaseId> granted_leases(const sim::World& world, std::optional<LeaseId> last) {
-  const std::optional<Nanos> until = last ? time_of_grant(world, *last) : world.now();
-  if (!until) return {};
-  std::vector<std::tuple<Nanos, std::uint32_t, std::uint64_t, LeaseId>> grants;
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) {
-      if (last && call.invoked > *until) break;
-      if (const auto* grant = grant_in(call))
-        grants.emplace_back(*call.returned, no, number, grant->id);
-    }
-  }
-  if (!std::ranges::is_sorted(grants)) std::ranges::sort(grants);
-  std::vector<LeaseId> out;
-  out.reserve(grants.size());
-  for (const auto& [returned, no, number, id] : grants) {
-    out.push_back(id);
-    if (id == last) break;
-  }
-  return out;
-}
 
 std::string with_plain_names(std::string sentence, const sim::World& world) {
   for (std::size_t at = 0; (at = sentence.find_first_of(kHexDigits, at)) != std::string::npos;) {

@@ -32,14 +32,6 @@ const CallIndex::Facts& CallIndex::facts() const {
   return out;
 }
 
-const trace::LeaseNames& CallIndex::lease_names() const {
-  if (!lease_names_) {
-    ++passes_;
-    lease_names_.emplace(world_);
-  }
-  return *lease_names_;
-}
-
 std::optional<Nanos> CallIndex::time_of_grant(LeaseId lease) const {
   const auto found = facts().grants.find(lease);
   return found == facts().grants.end() ? std::nullopt : std::optional(found->second);

@@ -18,11 +18,11 @@ namespace orrery::result {
 
 class CallIndex {
  public:
-  explicit CallIndex(const sim::World& world) : world_(world) {}
+  explicit CallIndex(const sim::World& world) : world_(world), lease_names_(world) {}
 
   const sim::World& world() const { return world_; }
 
-  const trace::LeaseNames& lease_names() const;
+  const trace::LeaseNames& lease_names() const { return lease_names_; }
   // Whether any client has sent a revocation of the lease, even one without a response.
   bool was_revoked(LeaseId lease) const { return facts().revoked.contains(lease); }
   std::optional<Nanos> time_of_grant(LeaseId lease) const;
@@ -54,8 +54,8 @@ class CallIndex {
   const Facts& facts() const;
 
   const sim::World& world_;
+  trace::LeaseNames lease_names_;
   mutable std::optional<Facts> facts_;
-  mutable std::optional<trace::LeaseNames> lease_names_;
   mutable std::size_t passes_ = 0;
 };
 

@@ -4,7 +4,6 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/plain_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::trace {
@@ -19,12 +18,12 @@ std::string name_by_id(LeaseId id) {
   return text("{}{:02x}{:04x}", kByIdPrefix, bits >> 56U, bits & 0xffffU);
 }
 
-Result<LeaseId> id_among(const std::vector<LeaseId>& granted, std::string_view name,
+Result<LeaseId> id_among(const narration::GrantedLeases& granted, std::string_view name,
                          const sim::World& world) {
   if (!name.starts_with(kByIdPrefix)) {
     const std::size_t number = whole_number<std::size_t>(name.substr(1)).value_or(0);
-    if (number >= 1 && number <= granted.size()) return granted[number - 1];
-    if (granted.empty()) {
+    if (number >= 1 && number <= granted.size()) return granted.id_of(number);
+    if (granted.size() == 0) {
       return fail(Errc::NotFound,
                   text("there is no lease {}: none has been granted; use `lease grant TTL`", name));
     }
@@ -45,33 +44,18 @@ Result<LeaseId> id_among(const std::vector<LeaseId>& granted, std::string_view n
 
 }  // namespace
 
-LeaseNames::LeaseNames(const sim::World& world) {
-  for (const LeaseId id : narration::granted_leases(world)) add(id);
-}
-
-void LeaseNames::add(LeaseId id) {
-  ids_.push_back(id);
-  numbers_[id] = ids_.size();
-}
-
 std::string LeaseNames::name_of(LeaseId id) const {
-  if (const auto known = numbers_.find(id); known != numbers_.end()) {
-    return text("L{}", known->second);
-  }
+  if (const std::size_t number = granted_.number_of(id)) return text("L{}", number);
   return id.value() >= 0 && id.value() <= kLargestShortId ? text("{:x}", id.value())
                                                           : name_by_id(id);
 }
 
 std::string LeaseNames::next_name() const {
-  return text("L{}", ids_.size() + 1);
+  return text("L{}", granted_.size() + 1);
 }
 
 Result<LeaseId> LeaseNames::id_of(std::string_view name, const sim::World& world) const {
-  return id_among(ids_, name, world);
-}
-
-Result<LeaseId> lease_named(std::string_view name, const sim::World& world) {
-  return id_among(narration::granted_leases(world), name, world);
+  return id_among(granted_, name, world);
 }
 
 }  // namespace orrery::trace

@@ -4,13 +4,12 @@
 // ID, as in L-6a04f1.
 #pragma once
 
-#include <map>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "base/result.h"
 #include "base/strong_types.h"
+#include "explain/narration/granted_leases.h"
 #include "sim/world.h"
 
 namespace orrery::trace {
@@ -18,11 +17,7 @@ namespace orrery::trace {
 class LeaseNames {
  public:
   LeaseNames() = default;
-  // Reads every call of every client, so keep the result while naming many leases.
-  explicit LeaseNames(const sim::World& world);
-
-  // A simulated client has received this lease.
-  void add(LeaseId id);
+  explicit LeaseNames(const sim::World& world) : granted_(world) {}
 
   // An ID of at most six digits is its own name.
   std::string name_of(LeaseId id) const;
@@ -32,11 +27,7 @@ class LeaseNames {
   Result<LeaseId> id_of(std::string_view name, const sim::World& world) const;
 
  private:
-  std::vector<LeaseId> ids_;  // L1 first
-  std::map<LeaseId, std::size_t> numbers_;
+  narration::GrantedLeases granted_;
 };
-
-// LeaseNames::id_of() for a caller with one name, which need not pay for naming every lease.
-Result<LeaseId> lease_named(std::string_view name, const sim::World& world);
 
 }  // namespace orrery::trace

@@ -30,6 +30,7 @@ void RequestLog::observe_client(const Scene& scene) {
              [&](std::uint64_t number, const client::Watch* then, const client::Watch* now) {
                if (now != nullptr) observe_watch(scene.client, number, then, *now);
              });
+  lease_names_ = LeaseNames(scene.after);
   difference(was.calls(), is.calls(),
              [&](std::uint64_t number, const client::Call* then, const client::Call* now) {
                if (now != nullptr) observe_call(scene.client, number, then, *now);
@@ -70,11 +71,6 @@ void RequestLog::observe_call(std::uint32_t client, std::uint64_t number, const 
     calls_[{client, number}] = {.request = begun.no, .step = step_};
   }
   const bool has_ended = is.answer && (was == nullptr || !was->answer);
-  if (has_ended && !is.answer->error) {
-    const auto* grant =
-        get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&is.answer->response));
-    if (grant != nullptr) lease_names_.add(grant->id);
-  }
   const RequestNumber no = of_call(client, number);
   if (no == 0) return;
   if (was == nullptr || was->asked != is.asked) {

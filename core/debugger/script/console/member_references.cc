@@ -107,7 +107,7 @@ Result<std::string> member_id_for(const std::string& word, const sim::World& wor
 
 Result<std::string> lease_id_for(const std::string& word, const sim::World& world) {
   if (!is_lease_name(word)) return word;
-  const auto id = trace::lease_named(word, world);
+  const auto id = trace::LeaseNames(world).id_of(word, world);
   if (!id) return fail(id.error());
   return text("{:x}", id->value());
 }
@@ -125,7 +125,7 @@ Result<bool> resolve_leases(TxnParts& parts, const sim::World& world) {
   bool has_changed = false;
   for (rpc::Compare& compare : parts.compares) {
     if (compare.target != rpc::CompareTarget::Lease || compare.value.empty()) continue;
-    const auto id = trace::lease_named(compare.value.view(), world);
+    const auto id = trace::LeaseNames(world).id_of(compare.value.view(), world);
     if (!id) return fail(id.error());
     compare.number = id->value();
     compare.value = {};

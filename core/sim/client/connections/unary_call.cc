@@ -217,6 +217,7 @@ void finish(ClientContext& context, std::uint64_t number, CallAnswer answer) {
   }
   call.answer = std::move(answer);
   context.client.open_calls.erase(number);
+  context.client.lease_calls.add(number, call);
   context.client.pending_work.closed.push_back(number);
   context.set_timer({TimerId::Kind::Call, number}, std::nullopt);
   if (call.process != 0) std::erase(context.process(call.process).calls, number);

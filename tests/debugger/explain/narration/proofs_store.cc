@@ -4,7 +4,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/plain_names.h"
+#include "explain/narration/granted_leases.h"
 #include "tests/debugger/explain/narration/durable.h"
 #include "tests/debugger/explain/narration/judge.h"
 
@@ -120,7 +120,7 @@ bool releases_readers_early(const Statement& c) {
 LeaseId lease_of(const Statement& c) {
   const std::string digits = c.word("lease");
   if (digits.starts_with('L'))
-    return granted_leases(c.step.after).at(std::stoul(digits.substr(1)) - 1);
+    return GrantedLeases(c.step.after).id_of(std::stoul(digits.substr(1)));
   return LeaseId(static_cast<std::int64_t>(std::strtoull(digits.c_str(), nullptr, 16)));
 }
 

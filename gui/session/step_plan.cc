@@ -72,11 +72,11 @@ class NewStepPlanner {
       const sim::World& after = preview_.world();
       if (!holds_alternative<sim::Reply>(*action)) ++steps_;
       if (after.now() <= interval_end_) steps_in_interval_ = steps_;
-      const narration::Sentence sentence = narration::narrate(before, *action, after).sentence;
+      const narration::Sentence sentence = narration::classify(before, *action, after).sentence;
       const bool is_event =
           narration::stop_rank(before, *action, after, sentence) <= size_.limit ||
           (size_.stops_at_changes && !narration::find_changes(before, *action, after).empty());
-      if (is_event) out = planned_event(sentence, after);
+      if (is_event) out = planned_event(narration::narrate(before, *action, after).sentence, after);
     }
     return out;
   }

@@ -50,6 +50,10 @@ void forget(std::vector<Landmark>& marks, std::size_t position) {
   while (!marks.empty() && marks.back().position > position) marks.pop_back();
 }
 
+bool is_marked(const Sentence& one) {
+  return one.rank == Rank::Landmark || is_snapshot({.kind = one.kind, .label = {}, .text = {}});
+}
+
 // Whether the user made this call, as opposed to a client program or an automatic login.
 bool is_own_question(const client::Call& call) {
   return call.program == 0 && call.login_for_watch == 0;
@@ -128,7 +132,9 @@ void BranchSummary::look_at(const sim::Action& action) {
     const auto done = world_->perform(action);
     check(done.has_value(), "a recorded action can be performed again");
   }
-  const StepNarration step_narration = narrate(before, action, *world_);
+  StepNarration step_narration = classify(before, action, *world_);
+  if (is_marked(step_narration.sentence) || std::ranges::any_of(step_narration.more, is_marked))
+    step_narration = narrate(before, action, *world_);
   ranks_.push_back(stop_rank(before, action, *world_, step_narration.sentence));
   const std::size_t position = ranks_.size();
   const auto keep = [&](const Sentence& one, std::vector<Landmark>& marks) {

@@ -1,6 +1,7 @@
 #include "explain/narration/narration.h"
 
 #include <algorithm>
+#include <map>
 #include <span>
 #include <utility>
 
@@ -28,57 +29,75 @@ void set_actor_values(const StepScene& scene, SentenceValues& values) {
   values.about().message = scene.message;
 }
 
+Sentence without_words(const MatchedSentence& one) {
+  Sentence out;
+  out.kind = one.is_later ? one.row->later_kind : one.row->kind;
+  out.rank = one.is_later ? Rank::Story : one.row->rank;
+  out.tone = one.row->tone;
+  return out;
+}
+
 Sentence sentence_of(const MatchedSentence& one, const sim::World& world) {
-  const SentenceTemplate& row = *one.row;
-  return {.kind = one.is_later ? row.later_kind : row.kind,
-          .rank = one.is_later ? Rank::Story : row.rank,
-          .tone = row.tone,
-          .text = with_plain_names(one.values.fill(row.text), world),
-          .why = one.values.fill(row.why),
-          .label = one.is_later ? "" : cut(one.values.fill(row.label), kMaxLabelCharacters),
-          .about = one.values.about()};
+  Sentence out = without_words(one);
+  out.text = with_plain_names(one.values.fill(one.row->text), world);
+  out.why = one.values.fill(one.row->why);
+  if (!one.is_later) out.label = cut(one.values.fill(one.row->label), kMaxLabelCharacters);
+  out.about = one.values.about();
+  return out;
 }
 
 // Returns up to `max_count` rows whose finders match the step.
 std::vector<MatchedSentence> find(const StepScene& scene, std::span<const RowTable* const> tables,
                                   std::size_t max_count) {
   std::vector<MatchedSentence> out;
+  SentenceValues values;
   bool spoke = false;  // whether a row of the current otherwise() chain has matched
   for (const RowTable* rows : tables) {
     for (const SentenceTemplate& row : *rows) {
       if (out.size() == max_count) return out;
       if (row.speaks != Speaks::Otherwise) spoke = false;
       if (spoke || (row.speaks == Speaks::Alone && !out.empty())) continue;
-      SentenceValues values;
-      if (!row.when(scene, values)) continue;
-      set_actor_values(scene, values);
+      if (!row.when(scene, values)) {
+        values.clear();
+        continue;
+      }
       out.push_back(
-          {&row, std::move(values), !row.later_kind.empty() && !is_first_to_apply(scene)});
+          {&row, std::exchange(values, {}), !row.later_kind.empty() && !is_first_to_apply(scene)});
       spoke = true;
     }
   }
   return out;
 }
 
-bool is_about(const SentenceTemplate& row, std::string_view lane, std::string_view position) {
-  if (row.kind == position || row.kind == lane) return true;
-  return row.kind.size() == lane.size() + 1 + position.size() && row.kind.starts_with(lane) &&
-         row.kind.ends_with(position) && row.kind[lane.size()] == ' ';
+using PlacedRow = std::pair<std::size_t, const SentenceTemplate*>;
+
+// The rows of a lane, of a phase, or of both, with their place in the tables.
+const std::multimap<std::string_view, PlacedRow>& work_rows_by_kind() {
+  static const auto all = [] {
+    std::multimap<std::string_view, PlacedRow> out;
+    for (const RowTable* rows : kWorkTables) {
+      for (const SentenceTemplate& row : *rows) out.emplace(row.kind, std::pair(out.size(), &row));
+    }
+    return out;
+  }();
+  return all;
 }
 
 std::vector<MatchedSentence> find_work(const StepScene& scene) {
   if (!scene.runs() || scene.lane == nullptr) return {};
   const std::string_view lane = server::to_text(scene.lane->kind);
   const std::string position = server::position_of(scene.before.member(scene.member), *scene.lane);
-  for (const RowTable* rows : kWorkTables) {
-    for (const SentenceTemplate& row : *rows) {
-      SentenceValues values;
-      if (!is_about(row, lane, position)) continue;
-      if (row.when != kAlways && !row.when(scene, values)) continue;
-      set_lane_values(scene, values);
-      set_actor_values(scene, values);
-      return {{&row, std::move(values)}};
-    }
+  const std::string both = std::string(lane) + " " + position;
+  std::vector<PlacedRow> rows;
+  for (const std::string_view kind : {lane, std::string_view(position), std::string_view(both)}) {
+    for (auto [at, end] = work_rows_by_kind().equal_range(kind); at != end; ++at)
+      rows.push_back(at->second);
+  }
+  std::ranges::sort(rows);
+  for (const auto& [place, row] : rows) {
+    SentenceValues values;
+    if (row->when == kAlways || row->when(scene, values))
+      return {{.row = row, .values = std::move(values), .is_work = true}};
   }
   return {};
 }
@@ -96,6 +115,21 @@ std::vector<MatchedSentence> find_own(const StepScene& scene) {
   }
   if (scene.is_arrival()) return find(scene, kArrivalTables, 1);
   return scene.lane != nullptr ? find_work(scene) : find(scene, kActTables, 1);
+}
+
+// Their values lack those that every sentence may use.
+std::vector<MatchedSentence> matched_rows(const StepScene& scene) {
+  // A user action is narrated first and its outcomes after it. For any other step, an outcome replaces the step's own
+  // sentence.
+  const bool by_people = is_act_of_people(scene.action);
+  if (!by_people && is_of_program(scene)) return find_own(scene);
+  std::vector<MatchedSentence> all = by_people ? find_own(scene) : std::vector<MatchedSentence>{};
+  for (MatchedSentence& one :
+       find(scene, kOutcomeTables, kMaxSecondarySentences + 1 - all.size())) {
+    all.push_back(std::move(one));
+  }
+  if (all.empty()) return find_own(scene);
+  return all;
 }
 
 }  // namespace
@@ -159,17 +193,30 @@ std::string SentenceValues::fill(std::string_view pattern) const {
   return out;
 }
 
+void SentenceValues::clear() {
+  values_.clear();
+  about_.members.clear();
+  about_.client = 0;
+  about_.first_entry = about_.last_entry = {};
+  about_.message.reset();
+}
+
 std::vector<MatchedSentence> spoken_of(const StepScene& scene) {
-  // A user action is narrated first and its outcomes after it. For any other step, an outcome replaces the step's own
-  // sentence.
-  const bool by_people = is_act_of_people(scene.action);
-  if (!by_people && is_of_program(scene)) return find_own(scene);
-  std::vector<MatchedSentence> all = by_people ? find_own(scene) : std::vector<MatchedSentence>{};
-  for (MatchedSentence& one :
-       find(scene, kOutcomeTables, kMaxSecondarySentences + 1 - all.size())) {
-    all.push_back(std::move(one));
+  std::vector<MatchedSentence> all = matched_rows(scene);
+  for (MatchedSentence& one : all) {
+    if (one.is_work) set_lane_values(scene, one.values);
+    set_actor_values(scene, one.values);
   }
-  return all.empty() ? find_own(scene) : all;
+  return all;
+}
+
+StepNarration classify(const sim::World& before, const sim::Action& action,
+                       const sim::World& after) {
+  const std::vector<MatchedSentence> all = matched_rows(StepScene(before, action, after));
+  if (all.empty()) return {};
+  StepNarration out{.sentence = without_words(all.front()), .more = {}};
+  for (std::size_t i = 1; i < all.size(); ++i) out.more.push_back(without_words(all[i]));
+  return out;
 }
 
 StepNarration narrate(const sim::World& before, const sim::Action& action,

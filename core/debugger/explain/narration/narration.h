@@ -63,6 +63,9 @@ struct StepNarration {
 
 // requires: `action` led from `before` to `after`
 StepNarration narrate(const sim::World& before, const sim::Action& action, const sim::World& after);
+// The same with only each sentence's kind, rank and tone, for a caller that passes over most steps.
+StepNarration classify(const sim::World& before, const sim::Action& action,
+                       const sim::World& after);
 
 // Whether the action comes from outside the simulation (a user, a script, the fuzzer) and not from the event queue.
 bool is_act_of_people(const sim::Action& action);

@@ -43,6 +43,8 @@ class SentenceValues {
   // Names a range of entries ("entries 6 to 8"). Also sets its capitalized form {E} and the matching {is} and {it}.
   void set_span(std::string_view name, Index first, Index last);
 
+  void clear();
+
   About& about() { return about_; }
   const About& about() const { return about_; }
 
@@ -96,6 +98,7 @@ struct MatchedSentence {
   const SentenceTemplate* row = nullptr;
   SentenceValues values;
   bool is_later = false;  // see later_as()
+  bool is_work = false;   // the row is one of kWorkTables
 };
 // Returns the row of the main sentence, followed by up to two more.
 std::vector<MatchedSentence> spoken_of(const StepScene& scene);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <set>
 #include <span>
 
@@ -37,13 +38,27 @@ std::string_view last_name(std::string_view qualified) {
   return qualified.substr(qualified.rfind(':') + 1);
 }
 
+// The embedded files that declare each `enum class`, by its last name.
+const std::multimap<std::string_view, std::string_view>& files_of_enums() {
+  static const auto all = [] {
+    constexpr std::string_view kHeading = "enum class ";
+    std::multimap<std::string_view, std::string_view> out;
+    for (const EmbeddedSource& source : embedded_sources()) {
+      for (std::size_t at = 0; (at = source.text.find(kHeading, at)) != std::string_view::npos;) {
+        at += kHeading.size();
+        out.emplace(source.text.substr(at, source.text.find(' ', at) - at), source.path);
+      }
+    }
+    return out;
+  }();
+  return all;
+}
+
 // Empty if no embedded file declares it.
 std::string find_enumerator(std::string_view type, std::int64_t number) {
   const std::string name = qualified_name(type);
-  const std::string heading = text("enum class {} ", last_name(name));
-  for (const EmbeddedSource& source : embedded_sources()) {
-    if (!source.text.contains(heading)) continue;
-    for (const code_outline::EnumOutline& one : source_file(source.path)->outline().enums) {
+  for (auto [file, end] = files_of_enums().equal_range(last_name(name)); file != end; ++file) {
+    for (const code_outline::EnumOutline& one : source_file(file->second)->outline().enums) {
       const auto found =
           std::ranges::find(one.enumerators, number, &code_outline::EnumOutline::Enumerator::value);
       if (one.name == name && found != one.enumerators.end()) return found->name;

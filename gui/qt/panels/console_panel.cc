@@ -39,6 +39,12 @@ QString visible_text(const QString& text) {
   return q(with_escapes(text.toStdString()));
 }
 
+// A value can have a megabyte, and Qt would measure all of it for a label that shows one line.
+QString visible_start(const QString& text) {
+  constexpr qsizetype kLongest = 2'000;  // units: characters
+  return visible_text(text.size() > kLongest ? text.left(kLongest) + u'\u2026' : text);
+}
+
 struct LineLook {
   const char* sign;  // a prefix in its own color
   Color sign_color;
@@ -208,7 +214,7 @@ void ConsolePanel::show_answer() {
   const bool has_failed = !session_->error_message().isEmpty();
   // Only notes can be this long.
   if (answer.size() > 2) return show_transcript(true);
-  line_->card()->show_message(visible_text(answer.join(u'\n')),
+  line_->card()->show_message(visible_start(answer.join(u'\n')),
                               has_failed ? Color::Bad : Color::Text);
 }
 
@@ -240,11 +246,11 @@ void ConsolePanel::show_summary() {
   summary_->set_color(failed ? Color::Bad : Color::Muted);
   // The trace of a command that only moves in time counts the simulator's steps, and the headline says what happened.
   if (command == lines.rbegin() || (!failed && only_moves(command->text))) {
-    summary_->setText(visible_text(command->text));
+    summary_->setText(visible_start(command->text));
   } else if (failed) {
-    summary_->setText(visible_text(result));
+    summary_->setText(visible_start(result));
   } else {
-    summary_->setText(visible_text(command->text + u" \u2192 "_s + result));
+    summary_->setText(visible_start(command->text + u" \u2192 "_s + result));
   }
   summary_->setToolTip(u"<pre>"_s + last.text.left(2'000).toHtmlEscaped() + u"</pre>"_s);
 }

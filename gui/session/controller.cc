@@ -357,7 +357,8 @@ void Controller::work(std::string description,
 }
 
 void Controller::advance_checks(std::size_t max_steps) {
-  if (!has_pending_checks()) return;
+  // Reading the scenario's results checks the same steps.
+  if (!has_pending_checks() || !scenario_panels_->read_steps(max_steps)) return;
   if (index_.unchecked_steps() == 0) {
     if (index_.check_later_steps(max_steps)) notify(Change::History);
     return;

@@ -22,6 +22,7 @@ class FrontEnd {
     Lab,
     Explanation,  // the explainer or the scenario's panels have something else to show
     Runs,         // the list of open runs has changed
+    Preview,      // the beginning of a long script stands in for it while it opens
 
     WorkBegan,  // a command or other long work starts
     WorkEnded,  // its results have not been announced yet

@@ -30,8 +30,8 @@ void look_through(course::FileSession& run, const ProgressCallback& progress_cal
   if (at.monitor().log().catch_up(at.timeline(), progress_callback)) at.report(false);
 }
 
-// A longer script is shown first, and its invariants are checked between repaints.
-constexpr std::size_t kStepsCheckedOnOpening = 30'000;
+// A longer script shows these steps while it is played.
+constexpr std::size_t kStepsOfFirstPicture = 30'000;
 
 // A script waits for Continue, but must not wait on the default cluster if it has its own. Opening starts no program.
 // Returns the line that was played, if any.
@@ -233,20 +233,37 @@ Result<void> RunFiles::open_script(const std::string& file, Stepping stepping) {
   const auto script = course::script_in(file);
   if (!script || is_narrated(*script) || !scenario::lines_of_script(*script))
     return open_lab(file, stepping);
+  auto is_whole = open_scenario(*script, file, kStepsOfFirstPicture);
+  if (!is_whole && is_whole.error().code != Errc::Budget) return open_lab(file, stepping);
+  if (is_whole && !*is_whole) {
+    const RunId beginning = host_.document().id;
+    host_.notify(FrontEnd::Change::Preview);
+    is_whole = open_scenario(*script, file, SIZE_MAX);
+    // Under the file's name, it would pass for the whole script.
+    if (!is_whole) host_.switcher().close_run(beginning, Unsaved::Discard);
+  }
+  if (!is_whole) return fail(is_whole.error());
+  return {};
+}
+
+// Returns false if the run that it has opened stops after about `max_steps`.
+Result<bool> RunFiles::open_scenario(const script::Script& script, const std::string& file,
+                                     std::size_t max_steps) {
   auto run = std::make_unique<course::FileSession>();
-  Result<void> opened;
-  host_.work("Opening.", [&](const ProgressCallback& progress_callback) {
+  Result<bool> is_whole;
+  const char* description =
+      max_steps == SIZE_MAX ? "Opening. The views show the run's beginning." : "Opening.";
+  host_.work(description, [&](const ProgressCallback& progress_callback) {
     run->set_progress_callback(progress_callback);
-    opened = run->open_scenario(*script);
-    if (opened && run->interpreter().timeline().position() <= kStepsCheckedOnOpening)
-      look_through(*run, progress_callback);
+    is_whole = run->open_scenario(script, max_steps);
+    if (is_whole) look_through(*run, progress_callback);
   });
-  if (!opened) return opened.error().code == Errc::Budget ? opened : open_lab(file, stepping);
+  if (!is_whole) return is_whole;
   RunDocument next =
       unedited_document(std::move(run), {.name = origin_of_file(file).name, .key = file});
-  next.shows_scenario = true;
+  next.shows_scenario = *is_whole;
   host_.switcher().begin(std::move(next));
-  return {};
+  return is_whole;
 }
 
 void RunFiles::play_to_harm() {

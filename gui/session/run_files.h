@@ -56,6 +56,8 @@ class RunFiles {
   Result<void> open_one(const std::string& path, Stepping stepping);
   Result<void> open_members(const std::vector<std::string>& paths);
   Result<void> open_run(const std::string& file);
+  Result<bool> open_scenario(const script::Script& script, const std::string& file,
+                             std::size_t max_steps);
   Result<void> open_script(const std::string& file, Stepping stepping);
   Result<script::Outcome> take_over(const std::string& line, std::uint32_t members);
 

@@ -1,6 +1,7 @@
 #include "gui/session/scenario_lines.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "base/strings/split.h"
@@ -12,6 +13,7 @@
 #include "gui/scene/requests/request_facts.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "script/console/password_hashing.h"
 #include "script/language/text/scanner.h"
 #include "script/scenario/pasted_lines.h"
 
@@ -108,42 +110,46 @@ bool ScenarioLinesPanel::has_later_result(const scenario::UserLine& line,
   });
 }
 
-scene::ScenarioRow ScenarioLinesPanel::row_of(const scenario::UserLine& line,
-                                              const scenario::WitnessedRun& seen,
-                                              const result::CallIndex& at_cursor) {
-  using enum scenario::UserLine::Kind;
-  const scenario::LineResult result = result_of(line, seen);
-  const bool has_client = result.client.kind != result::ClientResult::Kind::None;
+ScenarioLinesPanel::ListedRun::ListedRun(scenario::WitnessedRun run, sim::World at_cursor)
+    : end(run.world),
+      witness(run.witness),
+      seen{end, witness, std::move(run.fired), std::move(run.broken)},
+      cursor(std::move(at_cursor)) {}
+
+void ScenarioLinesPanel::read_row(std::size_t index, scene::ScenarioRow& row,
+                                  const ListedRun& run) {
   // A value can have a megabyte. Editing the line shows all of it.
   constexpr std::size_t kCharactersOfARow = 240;
-  const LineWording::Words words = wording_.of(line, seen, host_.timeline());
+  // The run has gone on, and the rows will be listed again.
+  if (is_stale_ || index >= scenario().lines().size() || scenario().lines()[index].id != row.id) {
+    row.wording = scene::truncate_text(script::with_dotted_passwords(row.text), kCharactersOfARow);
+    return;
+  }
+  const scenario::UserLine& line = scenario().lines()[index];
+  const scenario::LineResult result = result_of(line, run.seen);
+  const LineWording::Words words = wording_.of(line, run.seen, host_.timeline());
   // The sentence of a fault already says when it struck, though not whom `leader` meant.
-  const bool repeats_words = words.is_sentence && line.kind == WaitingFault && !result.is_bad &&
-                             !line.text.contains("leader");
-  return {
-      .id = line.id,
-      .label = {},
-      .text = line.text,
-      .wording = scene::truncate_text(words.text, kCharactersOfARow),
-      .is_sentence = words.is_sentence,
-      .result = repeats_words ? "" : shown_text(result),
-      .earlier = replaced_result(scenario().earlier_result(line, result)),
-      .is_bad = result.is_bad,
-      .is_ahead = line.end > host_.position() && line.begin >= host_.position(),
-      .has_later_result = has_later_result(line, result, seen, at_cursor),
-      .is_cluster = line.kind == Cluster,
-      .is_aside = line.is_aside(),
-      .is_fault = line.kind == Fault || line.kind == WaitingFault,
-      .is_waiting = line.kind == WaitingFault,
-      .has_client = has_client,
-      .can_follow = has_client && result.client.work.kind != result::StartedWork::Kind::Program};
+  const bool repeats_words =
+      words.is_sentence && row.is_waiting && !result.is_bad && !line.text.contains("leader");
+  row.is_read = true;
+  row.wording = scene::truncate_text(words.text, kCharactersOfARow);
+  row.is_sentence = words.is_sentence;
+  row.result = repeats_words ? "" : shown_text(result);
+  row.earlier = replaced_result(scenario().earlier_result(line, result));
+  row.is_bad = result.is_bad;
+  row.has_later_result = has_later_result(line, result, run.seen, run.calls_at_cursor);
+  row.has_client = result.client.kind != result::ClientResult::Kind::None;
+  row.can_follow = row.has_client && result.client.work.kind != result::StartedWork::Kind::Program;
 }
 
 void ScenarioLinesPanel::list_lines() {
+  using enum scenario::UserLine::Kind;
   const scenario::EditableScenario& all = scenario();
-  const scenario::WitnessedRun seen = all.witnessed(host_.interpreter());
-  const result::CallIndex at_cursor(host_.world());
-  const std::vector<std::string> labels = scenario::labels_of(all.lines());
+  const auto run = std::make_shared<ListedRun>(all.witnessed(host_.interpreter()), host_.world());
+  model_.read_row = [this, run](std::size_t index, scene::ScenarioRow& row) {
+    read_row(index, row, *run);
+  };
+  std::vector<std::string> labels = scenario::labels_of(all.lines());
   const EditStamp before = std::exchange(listed_, stamp());
   // The form describes the cluster before its line, as it was.
   if (before != listed_ && model_.draft && model_.draft->is_in_form) model_.draft.reset();
@@ -153,10 +159,17 @@ void ScenarioLinesPanel::list_lines() {
   ++listings_;
   model_.rows.clear();
   model_.current = 0;
+  const std::size_t position = host_.position();
   for (const scenario::UserLine& line : all.lines()) {
-    if (line.begin < host_.position() && line.end > line.begin) model_.current = model_.rows.size();
-    model_.rows.push_back(row_of(line, seen, at_cursor));
-    model_.rows.back().label = labels[model_.rows.size() - 1];
+    if (line.begin < position && line.end > line.begin) model_.current = model_.rows.size();
+    model_.rows.push_back({.id = line.id,
+                           .label = std::move(labels[model_.rows.size()]),
+                           .text = line.text,
+                           .is_ahead = line.end > position && line.begin >= position,
+                           .is_cluster = line.kind == Cluster,
+                           .is_aside = line.is_aside(),
+                           .is_fault = line.kind == Fault || line.kind == WaitingFault,
+                           .is_waiting = line.kind == WaitingFault});
   }
   select(selected_);
   if (model_.draft && model_.draft->at + (model_.draft->replaces ? 1 : 0) > model_.rows.size())

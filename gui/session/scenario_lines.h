@@ -74,9 +74,21 @@ class ScenarioLinesPanel {
     friend bool operator==(const Nudge&, const Nudge&) = default;
   };
 
+  // The run as the rows were listed for it.
+  struct ListedRun {
+    ListedRun(scenario::WitnessedRun run, sim::World at_cursor);
+    ListedRun(const ListedRun&) = delete;
+    ListedRun& operator=(const ListedRun&) = delete;
+
+    sim::World end;
+    result::RunWitness witness;
+    scenario::WitnessedRun seen;
+    sim::World cursor;
+    result::CallIndex calls_at_cursor{cursor};
+  };
+
   void list_lines();
-  scene::ScenarioRow row_of(const scenario::UserLine& line, const scenario::WitnessedRun& seen,
-                            const result::CallIndex& at_cursor);
+  void read_row(std::size_t index, scene::ScenarioRow& row, const ListedRun& run);
   bool has_later_result(const scenario::UserLine& line, const scenario::LineResult& result,
                         const scenario::WitnessedRun& seen,
                         const result::CallIndex& at_cursor) const;

@@ -74,7 +74,7 @@ std::string OutcomeMapPanel::headline() const {
 
 std::string OutcomeMapPanel::headline_question() const {
   const auto row = headline().empty() ? std::nullopt : lines_.row_with(added_->subject);
-  if (!row || !lines_.model().rows[*row].has_client) return {};
+  if (!row || !lines_.model().row(*row).has_client) return {};
   return text("scenario why line=@{}", added_->subject);
 }
 
@@ -96,7 +96,8 @@ std::string OutcomeMapPanel::label_of(std::size_t index) const {
 // The map belongs to the lines without the tried fault. Any other change keeps that fault, and starts a new map.
 bool OutcomeMapPanel::follow_lines() {
   if (std::exchange(listings_, lines_.listings()) == lines_.listings()) return false;
-  const scenario::UserLines lines = without_asides(scenario().lines());
+  const bool needs_lines = added_ || map_ || is_shown_;
+  const auto lines = needs_lines ? without_asides(scenario().lines()) : scenario::UserLines();
   if (added_ &&
       (added_->stamp != lines_.stamp() || (tried_ && !are_same_lines(tried_->lines, lines)))) {
     added_.reset();
@@ -108,7 +109,7 @@ bool OutcomeMapPanel::follow_lines() {
   const auto row = added_ ? lines_.row_with(added_->id) : std::nullopt;
   lines_.model().tried = tried_ ? row : std::nullopt;
   lines_.model().is_mapped = is_shown_;
-  if (row && !added_->result.empty()) lines_.model().rows[*row].result = added_->result;
+  if (row && !added_->result.empty()) lines_.model().row(*row).result = added_->result;
   describe_map();
   return true;
 }

@@ -113,6 +113,13 @@ void ScenarioPanels::advance() {
   lines_.is_stale() ? (void)catch_up(kStepsWitnessedAtOnce) : map_->advance();
 }
 
+bool ScenarioPanels::read_steps(std::size_t max_steps) {
+  if (!shows_lines() || !lines_.is_stale()) return true;
+  if (!catch_up(max_steps)) return false;
+  changed();
+  return true;
+}
+
 // Returns true once the models describe the run.
 bool ScenarioPanels::catch_up(std::size_t max_steps) {
   const ScenarioLinesPanel::Listing listing = lines_.catch_up(max_steps);

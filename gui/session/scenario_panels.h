@@ -94,6 +94,8 @@ class ScenarioPanels {
 
   // -- For the controller
   void follow_run() { lines_.follow_run(); }
+  // Reads up to that many steps for the results of the lines. Returns true if the panel needs no more.
+  bool read_steps(std::size_t max_steps);
   // Another run has become current.
   void enter_run();
 

@@ -244,10 +244,10 @@ scenario::EditableScenario& FileSession::scenario() const {
   return *scenario_;
 }
 
-Result<void> FileSession::open_scenario(const script::Script& script) {
+Result<bool> FileSession::open_scenario(const script::Script& script, std::size_t max_steps) {
   auto lines = scenario::lines_of_script(script);
   if (!lines) return fail(lines.error());
-  return scenario().open(interpreter_, *std::move(lines), progress_callback_);
+  return scenario().open(interpreter_, *std::move(lines), progress_callback_, max_steps);
 }
 
 void FileSession::prepare_for(const script::Script& script) {

@@ -79,8 +79,9 @@ class FileSession {
 
   // The lines that made the run. Call follow() on it before reading them.
   scenario::EditableScenario& scenario() const;
-  // Replaces the run with that of a script without narration. A line that fails does not stop it.
-  Result<void> open_scenario(const script::Script& script);
+  // Replaces the run with that of a script without narration. A line that fails does not stop it. Returns false
+  // if it has stopped after about `max_steps`.
+  Result<bool> open_scenario(const script::Script& script, std::size_t max_steps);
 
   // What the add-on that carried out the last `open` has left for its views (add_ons.h).
   const std::any& opened_details() const { return opened_details_; }

@@ -121,6 +121,7 @@ void Session::notify(Change change) {
     case Change::Lab: Q_EMIT lab_changed(); break;
     case Change::Explanation: Q_EMIT explanation_changed(); break;
     case Change::Runs: Q_EMIT runs_changed(); break;
+    case Change::Preview: Q_EMIT preview_opened(); break;
     case Change::WorkBegan: since_look_.start(); break;
     case Change::WorkEnded: Q_EMIT rested(); break;
   }

@@ -102,6 +102,8 @@ class Session : public QObject, public Controller {
   void api_changed();
   // The list of open runs, a name or an edited mark has changed.
   void runs_changed();
+  // The beginning of a long script has become the current run, and stands in for it while it opens.
+  void preview_opened();
   // A command or other long work has ended. Its results follow, so a receiver may only schedule its reaction.
   void rested();
   // Other input waits in input().

@@ -18,7 +18,10 @@ using namespace Qt::Literals::StringLiterals;
 
 bool Opener::open(const QStringList& paths) {
   if (paths.size() == 1 && holds_history(paths.front())) return open_history(paths.front());
+  const auto preview = QObject::connect(session_, &Session::preview_opened, pages_,
+                                        [this] { pages_->show_view(pages_->shell_view()); });
   const auto opened = session_->open(paths, Stepping::Reader);
+  QObject::disconnect(preview);
   if (!opened) {
     // A file that no longer exists is dropped from the recent files.
     const bool is_there =

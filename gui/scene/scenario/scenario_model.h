@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,24 +16,26 @@
 namespace orrery::scene {
 
 struct ScenarioRow {
-  std::uint64_t id = 0;      // of its line
-  std::string label;         // "3", or "3a"
-  std::string text;          // the command
-  std::string wording = {};  // what is shown in its place, until the user edits it
-  bool is_sentence = false;  // the wording is no command
-  std::string result = {};
-  std::string earlier = {};  // the result before the last edit, if it was another
-  bool is_bad = false;
-  bool is_ahead = false;          // the line begins after the cursor
-  bool has_later_result = false;  // its result is not yet true at the cursor
+  std::uint64_t id = 0;   // of its line
+  std::string label;      // "3", or "3a"
+  std::string text;       // the command
+  bool is_ahead = false;  // the line begins after the cursor
   bool is_cluster = false;
   bool is_aside = false;  // it takes no steps, as a comment or a mark
   bool is_fault = false;
   bool is_waiting = false;  // a `when`
-  bool has_client = false;  // Why? can ask about its result
-  bool can_follow = false;  // it is a call or a watch
   bool can_differ = false;  // the map has seen it end otherwise
   bool is_on_map = false;   // and shows that now
+  // -- ScenarioModel::row() fills these in
+  bool is_read = false;
+  std::string wording = {};  // what is shown in place of the command, until the user edits it
+  bool is_sentence = false;  // the wording is no command
+  std::string result = {};
+  std::string earlier = {};  // the result before the last edit, if it was another
+  bool is_bad = false;
+  bool has_later_result = false;  // its result is not yet true at the cursor
+  bool has_client = false;        // Why? can ask about its result
+  bool can_follow = false;        // it is a call or a watch
 };
 
 // Lines that the user is typing or has pasted. They are no part of the scenario until all are understood.
@@ -44,7 +47,14 @@ struct ScenarioDraft {
 };
 
 struct ScenarioModel {
-  std::vector<ScenarioRow> rows;
+  // A script can have thousands of lines, so a row gets its words and its result only when it is asked for.
+  ScenarioRow& row(std::size_t index) const {
+    if (!rows[index].is_read) read_row(index, rows[index]);
+    return rows[index];
+  }
+
+  mutable std::vector<ScenarioRow> rows;
+  std::function<void(std::size_t index, ScenarioRow& row)> read_row;
   // -- indexes of rows
   std::size_t current = 0;  // the cursor is in this line
   std::optional<std::size_t> selected;

@@ -13,7 +13,8 @@ namespace {
 
 // units: pixels at 100 %
 constexpr double kScenarioMargin = 10;
-constexpr double kScenarioNumbers = 32;
+constexpr double kScenarioNumbers = 32;  // for up to three digits
+constexpr double kScenarioDigit = 8;
 
 std::string line_action(std::string_view verb, const ScenarioRow& row) {
   return text("{} line=@{}", verb, row.id);
@@ -43,6 +44,7 @@ class ScenarioList {
  public:
   ScenarioList(const ScenarioModel& model, const Scene& scene, Canvas& canvas)
       : model_(model), scene_(scene), canvas_(canvas) {
+    for (std::size_t rest = model.rows.size(); rest >= 1000; rest /= 10) numbers_ += kScenarioDigit;
     const bool is_typed = model.draft && !model.draft->is_in_form;
     for (std::size_t row = 0; row <= model.rows.size(); ++row) {
       const bool has_draft = is_typed && model.draft->at == row;
@@ -129,7 +131,7 @@ class ScenarioList {
     flow.new_line();
     const std::size_t first = flow.picture().shapes.size();
     if (one.has_later_result && !one.result.empty()) {
-      flow.picture().icon(Icon::Clock, {px(kScenarioNumbers - 13), flow.height() + px(9)}, px(11),
+      flow.picture().icon(Icon::Clock, {px(numbers_ - 13), flow.height() + px(9)}, px(11),
                           Color::Text, 1.4);
     }
     flow.struck(one.earlier);
@@ -157,8 +159,8 @@ class ScenarioList {
   }
 
   TextFlow row(std::size_t index) const {
-    const ScenarioRow& one = model_.rows[index];
-    const double left = px(kScenarioNumbers + (one.is_waiting ? 10 : 0));
+    const ScenarioRow& one = model_.row(index);
+    const double left = px(numbers_ + (one.is_waiting ? 10 : 0));
     TextFlow flow(scene_, canvas_, left, canvas_.width() - px(kScenarioMargin + 2));
     flow.new_line(5);
     flow.words(one.wording, line_color(one), one.is_sentence ? Face::Dense : Face::MonoDense);
@@ -174,8 +176,8 @@ class ScenarioList {
     if (model_.current == index) picture.box(Rect(0, 0, px(3), area.height()), Color::Accent);
     if (one.is_waiting)
       picture.box(Rect(left - px(9), px(5), px(2), area.height() - px(5)), Color::Bad);
-    picture.text(Rect(px(3), px(5), px(kScenarioNumbers - 10), px(18)),
-                 one.is_aside ? "" : one.label, Color::Muted, Face::Small, Align::Right);
+    picture.text(Rect(px(3), px(5), px(numbers_ - 10), px(18)), one.is_aside ? "" : one.label,
+                 Color::Muted, Face::Small, Align::Right);
     picture.box(Rect(0, area.bottom() - 1, area.width(), 1), Color::Faint);
     if (model_.dragged && model_.drop == index && *model_.dragged != index) {
       const double y = *model_.dragged < index ? area.bottom() - 2 : 0;
@@ -194,6 +196,7 @@ class ScenarioList {
   const ScenarioModel& model_;
   const Scene& scene_;
   Canvas& canvas_;
+  double numbers_ = kScenarioNumbers;  // the width of their column
   std::vector<Block> blocks_;
   std::size_t followed_ = 0;
   std::size_t first_ = 0;  // the block at the top
@@ -204,8 +207,8 @@ void add_links_to_changes(TextFlow& flow, const ScenarioModel& model) {
   constexpr std::size_t kMaxLinks = 6;
   std::size_t count = 0;
   std::string result;
-  for (std::size_t i = 0; i < model.rows.size(); ++i) {
-    if (model.rows[i].earlier.empty() || ++count > kMaxLinks) continue;
+  for (std::size_t i = 0; model.can_undo && i < model.rows.size(); ++i) {
+    if (model.row(i).earlier.empty() || ++count > kMaxLinks) continue;
     if (count == 1) flow.say("New result in line", Color::Muted);
     const std::string& label = model.rows[i].label;
     flow.link(label, text("Show the new result of line {}", label), text("row {}", i));
@@ -237,7 +240,7 @@ void add_line_tools(TextFlow& flow, const ScenarioModel& model) {
                  action(is_loose && index + 1 < model.rows.size(), "scenario down"));
   flow.icon_link(Icon::Cross, "Delete this line", action(is_loose, "scenario delete"));
   flow.link("Follow", "Follow this request through the code",
-            action(has_line && model.rows[index].can_follow, "scenario follow"));
+            action(has_line && model.row(index).can_follow, "scenario follow"));
   flow.link("Undo", "Undo the last edit", model.can_undo ? "scenario undo" : "");
 }
 

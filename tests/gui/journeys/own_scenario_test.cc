@@ -36,8 +36,8 @@ class ScenarioJourney : public Journey {
   std::string script() { return session().scenario_panels().script(); }
   std::vector<std::string> results() {
     std::vector<std::string> out;
-    for (const scene::ScenarioRow& row : session().scenario_panels().lines_model().rows)
-      out.push_back(row.result);
+    const scene::ScenarioModel& model = session().scenario_panels().lines_model();
+    for (std::size_t i = 0; i < model.rows.size(); ++i) out.push_back(model.row(i).result);
     return out;
   }
 

@@ -80,10 +80,17 @@ class HeadlessController : public Controller {
   std::string console;
   int runs_notifications = 0;
   bool presses_escape = false;  // during long work
+  bool presses_escape_after_preview = false;
+  std::vector<std::size_t> preview_lengths;
 
  private:
   void print(LineKind /*kind*/, const std::string& text) override { console += text + "\n"; }
-  void notify(Change change) override { runs_notifications += change == Change::Runs ? 1 : 0; }
+  void notify(Change change) override {
+    runs_notifications += change == Change::Runs ? 1 : 0;
+    if (change != Change::Preview) return;
+    preview_lengths.push_back(branch().length());
+    presses_escape = presses_escape_after_preview;
+  }
   void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
   void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {
     if (presses_escape) stop();

@@ -15,6 +15,11 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 
+constexpr const char* kElectsTwoLeaders =
+    "cluster 3 --as v3.4 --without ignore_stale_replies\ncut n2->n1\nhold n3->n1\ncampaign n1\n"
+    "run 10ms\npartition n1 --one-way\ncampaign n2\nrun 10ms\nuntil n1.term == 3 within 3s\n"
+    "run 10ms\nrelease\nrun 3s\n";
+
 class ScenarioPanelsTest : public ::testing::Test {
  protected:
   ScenarioPanels& panels() { return on.scenario_panels(); }
@@ -27,7 +32,9 @@ class ScenarioPanelsTest : public ::testing::Test {
   }
   const std::vector<scene::ScenarioRow>& rows() {
     finish();
-    return panels().lines_model().rows;
+    const scene::ScenarioModel& model = panels().lines_model();
+    for (std::size_t i = 0; i < model.rows.size(); ++i) (void)model.row(i);
+    return model.rows;
   }
   std::vector<std::string> texts() {
     std::vector<std::string> out;
@@ -435,7 +442,7 @@ TEST_F(ScenarioPanelsTest, TheMapShowsEveryBandAfterAThirdOfItsRuns) {
   EXPECT_EQ(early, outline());
 }
 
-TEST_F(ScenarioPanelsTest, TheResultsOfManyLinesReadTheCallsTwice) {
+TEST_F(ScenarioPanelsTest, TheResultsOfManyLinesReadTheCallsOnce) {
   on.type("cluster 3|settle|repeat 30 lease grant 2|lease revoke L2|repeat 30 get k%|run 5s");
   finish();
   const scenario::EditableScenario& all = on.session().scenario();
@@ -444,14 +451,67 @@ TEST_F(ScenarioPanelsTest, TheResultsOfManyLinesReadTheCallsTwice) {
   for (const scenario::UserLine& line : all.lines()) results.push_back(result_of(line, seen).text);
   EXPECT_EQ(results[2], "29 of 30: lease L1; its lease has expired");
   EXPECT_EQ(results[4], "OK, 30 requests");
-  EXPECT_EQ(seen.calls.passes(), 2U);
+  EXPECT_EQ(seen.calls.passes(), 1U);
 }
 
-TEST_F(ScenarioPanelsTest, ALongScriptIsShownBeforeItsInvariantsAreChecked) {
+TEST_F(ScenarioPanelsTest, ALongScriptShowsItsBeginningWhileItOpens) {
   ASSERT_TRUE(on.files().open({on.write("long.crank", "cluster 3\nrepeat 500 put k% v\n")}));
-  EXPECT_TRUE(on.has_pending_checks());
-  on.advance_checks(SIZE_MAX);
+  ASSERT_THAT(on.preview_lengths, ::testing::SizeIs(1));
+  EXPECT_LT(on.preview_lengths.front(), on.branch().length());
+  EXPECT_THAT(on.run_names(), ElementsAre("long.crank"));
   EXPECT_FALSE(on.has_pending_checks());
+  EXPECT_THAT(rows().back().result, HasSubstr("500 requests"));
+}
+
+TEST_F(ScenarioPanelsTest, TheBeginningOfAScriptDoesNotStayIfItsOpeningIsStopped) {
+  on.presses_escape_after_preview = true;
+  EXPECT_FALSE(on.files().open({on.write("long.crank", "cluster 3\nrepeat 500 put k% v\n")}));
+  EXPECT_THAT(on.preview_lengths, ::testing::SizeIs(1));
+  EXPECT_THAT(on.run_names(), ::testing::Not(::testing::Contains("long.crank")));
+  EXPECT_EQ(on.branch().length(), 0U);
+}
+
+// The lines' witness hands its checks to the log of violations, which must then agree with a replay of its own.
+TEST_F(ScenarioPanelsTest, ViolationsAreTheSameWhoeverHasCheckedTheSteps) {
+  const auto found_by = [&](script::ViolationLog& log) {
+    std::vector<std::string> out;
+    for (const script::Finding& one : log.findings(on.timeline(), on.branch().length()))
+      out.push_back(text("{} {}", one.position, one.what.sentence));
+    return out;
+  };
+  const auto expect_agreement = [&] {
+    finish();
+    EXPECT_LT(on.interpreter().steps_to_look_at(), 128U);
+    script::ViolationLog fresh;
+    EXPECT_THAT(found_by(fresh), ::testing::Not(::testing::IsEmpty()));
+    EXPECT_EQ(found_by(on.interpreter().monitor().log()), found_by(fresh));
+  };
+  ASSERT_TRUE(on.files().open({on.write("lost.crank", kElectsTwoLeaders)}));
+  expect_agreement();
+  on.type("branch other|run 5s");
+  expect_agreement();
+  on.type("switch main|scenario insert 12 run 1s");
+  expect_agreement();
+}
+
+TEST_F(ScenarioPanelsTest, OnlyTheRowsThatAreAskedForAreRead) {
+  on.type("cluster 3|settle|put a 1|put b 2|get a");
+  finish();
+  const scene::ScenarioModel& model = panels().lines_model();
+  EXPECT_EQ(model.row(4).result, "a = 1");
+  EXPECT_EQ(std::ranges::count(model.rows, true, &scene::ScenarioRow::is_read), 1);
+}
+
+// Each press extends the last wait, and the counters of its events are kept from the press before.
+TEST_F(ScenarioPanelsTest, AWaitThatGrowsStepByStepIsSpelledAsIfAtOnce) {
+  on.type("cluster 3|settle|put a 1 &");
+  for (int press = 0; press < 60; ++press) {
+    on.type("step 23");
+    const std::vector<std::string> listed = texts();
+    scenario::EditableScenario fresh;
+    ASSERT_TRUE(fresh.follow(on.interpreter()));
+    ASSERT_EQ(listed.back(), fresh.lines().back().text) << "at step " << on.position();
+  }
 }
 
 TEST_F(ScenarioPanelsTest, AScriptWithoutNarrationOpensAsItsScenario) {

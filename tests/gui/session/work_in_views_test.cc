@@ -148,7 +148,7 @@ TEST_F(WorkInViews, ChangingALineOpensItsFormOrElseItsText) {
   panels.apply(std::string(kChangeLineAction) + lines.value().front());
   EXPECT_EQ(panels.line_in_form(), 0U);
   EXPECT_EQ(panels.lines_model().rows.size(), count);
-  EXPECT_EQ(panels.lines_model().rows.back().result, "a = 2");
+  EXPECT_EQ(panels.lines_model().row(count - 1).result, "a = 2");
 }
 
 TEST_F(WorkInViews, BeforeACompactionThatHasRunTheFormStillTakesAnotherBatchSize) {
@@ -197,7 +197,8 @@ TEST_F(WorkInViews, ARowOfScenarioShowsOnlyTheStartOfALargeValue) {
   on_.scenario_panels().apply("scenario open");
   while (on_.run_deferred() || on_.scenario_panels().has_work()) on_.scenario_panels().advance();
   ASSERT_FALSE(on_.scenario_panels().lines_model().rows.empty());
-  const scene::ScenarioRow& row = on_.scenario_panels().lines_model().rows.back();
+  const scene::ScenarioModel& model = on_.scenario_panels().lines_model();
+  const scene::ScenarioRow& row = model.row(model.rows.size() - 1);
   EXPECT_LT(row.wording.size(), 300U);
   EXPECT_GT(row.text.size(), 50'000U);
 }

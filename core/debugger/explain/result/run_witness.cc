@@ -40,6 +40,8 @@ void RunWitness::after_step(const sim::World& world, const sim::Action& action) 
   for (std::size_t i = known; i < history().size(); ++i)
     revision_times_.put(history()[i].kv.mod_revision, world.now());
   note_watches(world, client_of_step(action));
+  for (const Violation& one : step.violations)
+    findings_.push_back({static_cast<std::size_t>(world.steps()), one});
   for (Violation& one : step.take_all()) {
     if (!violated_.contains(one.invariant)) violated_.put(one.invariant, std::move(one.sentence));
   }

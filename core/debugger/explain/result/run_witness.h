@@ -11,6 +11,7 @@
 
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
+#include "explain/result/finding.h"
 #include "sim/client/calls.h"
 #include "sim/invariants/world_checks.h"
 
@@ -43,6 +44,9 @@ class RunWitness {
   const Sequence<StartedWork>& started() const { return started_; }
   const Sequence<LeaderChange>& elections() const { return elections_; }
   const Sequence<mvccpb::Event>& history() const { return checks_.history(); }
+  const invariants::WorldChecks& checks() const { return checks_; }
+  // What the checks of single steps have found, without panics.
+  const Sequence<Finding>& findings() const { return findings_; }
   // Whether a member has applied the call's proposal and changed something. Nothing if none has applied it.
   std::optional<bool> has_taken_effect(std::uint32_t client, std::uint64_t call) const;
   // Whether a copy of the call or of its proposal is left.
@@ -70,6 +74,7 @@ class RunWitness {
   std::optional<invariants::PreviousState> previous_;  // set during a step
   std::uint64_t next_call_ = 0;                        // of the client that is about to submit
   OrderedMap<std::string, std::string> violated_;      // the first sentence of each invariant
+  Sequence<Finding> findings_;
   Sequence<StartedWork> started_;
   Sequence<LeaderChange> elections_;
   std::uint32_t leader_ = 0;

@@ -80,6 +80,12 @@ void Conditions::add_at_cursor(Condition condition, const sim::Timeline& timelin
   awaited_.push_back({std::move(condition), place_of_cursor(timeline)});
 }
 
+bool Conditions::knows_a_condition() const {
+  return !waiting_.empty() || !awaited_.empty() ||
+         std::ranges::any_of(fired_,
+                             [](const FiredAt& one) { return !one.fault.armed_by.empty(); });
+}
+
 bool Conditions::empty() const {
   return waiting_.empty() && endings_.empty() &&
          std::ranges::all_of(awaited_, &AwaitedEvent::is_over);

@@ -106,6 +106,8 @@ class Conditions {
   void add_at_cursor(Condition condition, const sim::Timeline& timeline);
   void clear() { *this = {}; }
   bool empty() const;
+  // Whether any `when` waits or has fired, on any branch.
+  bool knows_a_condition() const;
   FaultEndings& endings() { return endings_; }
   const FaultEndings& endings() const { return endings_; }
   // The `when` commands whose faults may still fire after the cursor.

@@ -164,12 +164,20 @@ std::string describe(const StepEvent& event) {
 }
 
 EventCounter::EventCounter(const sim::Timeline& timeline, std::size_t from)
-    : from_(from),
-      position_(before_last_request(timeline, from)),
+    : start_(before_last_request(timeline, from)),
+      from_(from),
+      position_(start_),
       world_(sim::Timeline(timeline).world_at(position_)),
       requests_(world_) {
+  count_from(timeline, from);
+}
+
+bool EventCounter::count_from(const sim::Timeline& timeline, std::size_t from) {
+  if (from < position_ || before_last_request(timeline, from) != start_) return false;
+  from_ = from;
   while (position_ < from_) step(timeline);
   counts_.clear();
+  return true;
 }
 
 std::vector<StepEvent> EventCounter::step(const sim::Timeline& timeline) {

@@ -42,6 +42,9 @@ class EventCounter {
 
   std::size_t position() const { return position_; }
   const sim::World& world() const { return world_; }
+  // Becomes the counter from a later position, unless that has another last request. Returns whether it has.
+  // requires: it has not been stepped beyond its own `from`
+  bool count_from(const sim::Timeline& timeline, std::size_t from);
   // Takes the next step, and returns its events, the most telling first. requires: the branch has that step
   std::vector<StepEvent> step(const sim::Timeline& timeline);
   // Takes steps until the event happens or the timeline's cursor is reached. Returns whether it happened.
@@ -52,6 +55,7 @@ class EventCounter {
  private:
   void add_stages(std::vector<StepEvent>& out) const;
 
+  std::size_t start_;  // of the replay, before the last request
   std::size_t from_;
   std::size_t position_;
   sim::World world_;

@@ -53,7 +53,7 @@ std::size_t ViolationLog::steps_to_look_at(const sim::Timeline& timeline) const 
   return timeline.position() - (from == states_.end() ? 0 : from->first);
 }
 
-const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std::size_t position) {
+void ViolationLog::enter_branch(const sim::Timeline& timeline) {
   if (states_.empty()) {
     states_.emplace(0, State{.world = sim::World(timeline.config()), .checks = {}, .found = {}});
   }
@@ -62,6 +62,26 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
                   states_.end());
     branch_ = timeline.branch();
   }
+}
+
+void ViolationLog::thin(std::size_t focus, std::size_t length) {
+  std::erase_if(states_, [&](const auto& one) {
+    return one.first != last_walk_position_ && !is_needed(one.first, focus, length);
+  });
+}
+
+void ViolationLog::take_checks(const sim::Timeline& timeline, const sim::World& world,
+                               const result::RunWitness& witness) {
+  const auto at = static_cast<std::size_t>(world.steps());
+  if (at % kEvery != 0) return;
+  enter_branch(timeline);
+  if (!states_.contains(at))
+    states_.emplace(at, State{world, witness.checks(), witness.findings()});
+  if (at % kThinEvery == 0) thin(timeline.position(), timeline.branches()[branch_].length());
+}
+
+const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std::size_t position) {
+  enter_branch(timeline);
   const auto from = nearest(timeline, position);
   std::size_t at = from->first;
   if (at == position) return from->second;
@@ -85,10 +105,7 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
     }
     should_thin = should_thin || at % kThinEvery == 0;
   }
-  if (should_thin) {
-    std::erase_if(states_,
-                  [&](const auto& one) { return !is_needed(one.first, position, length); });
-  }
+  if (should_thin) thin(position, length);
   last_walk_position_ = at;
   return states_.insert_or_assign(at, std::move(state)).first->second;
 }

@@ -13,16 +13,14 @@
 
 #include "base/containers/sequence.h"
 #include "base/progress_callback.h"
+#include "explain/result/finding.h"
+#include "explain/result/run_witness.h"
 #include "sim/invariants/world_checks.h"
 #include "sim/timeline.h"
 
 namespace orrery::script {
 
-// An invariant violated by the step that led to this position.
-struct Finding {
-  std::size_t position = 0;
-  Violation what;
-};
+using result::Finding;
 
 // The state of the invariants at the cursor.
 struct Report {
@@ -40,6 +38,10 @@ class ViolationLog {
   std::size_t steps_to_look_at(const sim::Timeline& timeline) const;
   // Checks those steps ahead of a query, which cannot be canceled. Returns false if the callback has canceled it.
   bool catch_up(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
+
+  // Spares the log its own replay, if it is called after each step that a witness sees of the current branch.
+  void take_checks(const sim::Timeline& timeline, const sim::World& world,
+                   const result::RunWitness& witness);
 
   // The violations at the cursor: those of every step so far and, in a settled world, those of the whole run.
   Violations violations(const sim::Timeline& timeline);
@@ -59,6 +61,8 @@ class ViolationLog {
   // The latest cached state at or before `position` that is valid on the current branch, or end() if there is none.
   std::map<std::size_t, State>::const_iterator nearest(const sim::Timeline& timeline,
                                                        std::size_t position) const;
+  void enter_branch(const sim::Timeline& timeline);
+  void thin(std::size_t focus, std::size_t length);
   // Replays and checks the steps up to `position`, and returns the state there.
   const State& walk(const sim::Timeline& timeline, std::size_t position);
 

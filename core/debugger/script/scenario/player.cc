@@ -183,14 +183,19 @@ Result<sim::WorldConfig> config_of(const std::string& cluster_line, std::uint32_
   return run.timeline().config();
 }
 
-LinePlayer::LinePlayer(const sim::WorldConfig& config, Use use) : run_(timeline_for(config, use)) {}
+LinePlayer::LinePlayer(const sim::WorldConfig& config, Use use)
+    : run_(timeline_for(config, use)), use_(use) {}
 
 void LinePlayer::attach(const ProgressCallback& progress) {
+  const auto before = [this](const sim::World& world, const sim::Action& action) {
+    witness_.before_step(world, action);
+  };
+  const auto after = [this](const sim::World& world, const sim::Action& action) {
+    witness_.after_step(world, action);
+    if (use_ == Use::Shown) run_.monitor().log().take_checks(run_.timeline(), world, witness_);
+  };
   // They are set for each line, because a copy of the player has another address.
-  run_.set_observer({.before = [this](const auto& world,
-                                      const auto& action) { witness_.before_step(world, action); },
-                     .after = [this](const auto& world,
-                                     const auto& action) { witness_.after_step(world, action); }});
+  run_.set_observer({.before = before, .after = after});
   run_.set_look_up([this] {
     is_stopped_ = position() > last_position_ || !progress_.lasts(position(), 0);
     return !is_stopped_;

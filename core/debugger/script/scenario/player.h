@@ -64,6 +64,7 @@ class LinePlayer {
   void attach(const ProgressCallback& progress);
 
   script::Interpreter run_;
+  Use use_;
   result::RunWitness witness_;
   std::size_t last_position_ = SIZE_MAX;
   // -- during play()

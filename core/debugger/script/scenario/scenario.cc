@@ -12,7 +12,6 @@
 #include "script/scenario/standing_lines.h"
 #include "script/scenario/step_spelling.h"
 #include "sim/branches.h"
-#include "sim/replay.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scenario {
@@ -207,8 +206,13 @@ bool EditableScenario::fill_gap(const script::Interpreter& run, std::size_t end,
   for (std::size_t at = begin + 1; at <= end && refusal_.empty(); ++at)
     refusal_ = refusal_for(timeline, at);
   if (refusal_.empty()) {
-    return spell_steps(timeline, {begin, end, run.conditions().fired(timeline, SIZE_MAX)}, lines,
-                       progress);
+    if (std::exchange(timeline_of_waits_, run.timelines()) != run.timelines()) waits_ = {};
+    return spell_steps(timeline,
+                       {.begin = begin,
+                        .end = end,
+                        .fired = run.conditions().fired(timeline, SIZE_MAX),
+                        .waits = &waits_},
+                       lines, progress);
   }
   for (UserLine& line : recorded_lines(timeline, begin, end)) {
     const auto parsed = parse_line(line.text);
@@ -240,17 +244,32 @@ bool EditableScenario::fill_gaps(const script::Interpreter& run, const ProgressC
   return goes_on;
 }
 
+void EditableScenario::follow_marks(const script::Interpreter& run) {
+  BranchLines& listed = branches_.at(branch_);
+  const auto present = [&] {
+    SpelledMarks out{.marks = run.marks().all(), .lines = {}, .end = listed.lines.back().end};
+    for (const UserLine& line : listed.lines) {
+      if (line.kind == UserLine::Kind::Mark)
+        out.lines.emplace_back(line.text + line.error, line.end);
+    }
+    return out;
+  };
+  if (listed.spelled_marks == present()) return;
+  spell_marks(run, listed.lines);
+  listed.spelled_marks = present();
+}
+
 bool EditableScenario::follow(const script::Interpreter& run, const ProgressCallback& progress) {
   if (!fill_gaps(run, progress)) return false;
   if (!refusal_.empty()) return true;
-  if (std::exchange(may_lack_standing_lines_, false)) {
+  BranchLines& listed = branches_.at(branch_);
+  if (std::exchange(may_lack_standing_lines_, false) && has_anything_standing(run, listed.lines)) {
     const std::size_t end = length_of_branch(run.timeline());
     script::Interpreter at_end = run;
     if (!run.timeline().at_tip()) (void)at_end.go_to(end);
     add_standing_lines(at_end, end, 0);
   }
-  BranchLines& listed = branches_.at(branch_);
-  spell_marks(run, listed.lines);
+  follow_marks(run);
   give_ids(listed.lines);
   listed.gapless = listed.lines.size();
   return true;
@@ -277,27 +296,8 @@ bool EditableScenario::follow_all(const script::Interpreter& run,
   return goes_on;
 }
 
-bool EditableScenario::witness(const script::Interpreter& run, std::size_t max_steps) {
-  const sim::Timeline& timeline = run.timeline();
-  const bool is_valid = observation_ && observation_->world.config() == timeline.config() &&
-                        observation_->world.steps() <=
-                            sim::common_past(timeline, observation_->branch, timeline.branch());
-  if (!is_valid) observation_ = Observation{.world = sim::World(timeline.config())};
-  observation_->branch = timeline.branch();
-  sim::World& world = observation_->world;
-  for (; world.steps() < length_of_branch(timeline); --max_steps) {
-    if (max_steps == 0) return false;
-    const auto position = static_cast<std::size_t>(world.steps());
-    const sim::Action action = timeline.action_before(position + 1);
-    observation_->witness.before_step(world, action);
-    sim::walk_on(timeline, position, world);
-    observation_->witness.after_step(world, action);
-  }
-  return true;
-}
-
 WitnessedRun EditableScenario::witnessed(const script::Interpreter& run) const {
-  WitnessedRun out{observation_->world, observation_->witness,
+  WitnessedRun out{witness_.world(), witness_.witness(),
                    run.conditions().fired(run.timeline(), SIZE_MAX),
                    run.monitor().violations_on(run.timeline(), run.timeline().branch())};
   // One that was stated on another branch has not been checked on this one.

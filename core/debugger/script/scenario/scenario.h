@@ -13,13 +13,16 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "script/console/runs/saved_run.h"
 #include "script/scenario/branch_rebuilding.h"
+#include "script/scenario/branch_witness.h"
 #include "script/scenario/line_list.h"
 #include "script/scenario/line_result.h"
 #include "script/scenario/player.h"
+#include "script/scenario/wait_events.h"
 
 namespace orrery::scenario {
 
@@ -40,7 +43,9 @@ class EditableScenario {
   // Why the lines cannot be edited; empty if they can.
   const std::string& refusal() const { return refusal_; }
   // Looks at up to `max_steps` more steps for the results. Returns true when it has seen the whole branch.
-  bool witness(const script::Interpreter& run, std::size_t max_steps);
+  bool witness(const script::Interpreter& run, std::size_t max_steps) {
+    return witness_.advance(run, max_steps);
+  }
   // requires: witness() has returned true
   WitnessedRun witnessed(const script::Interpreter& run) const;
   // The line's result before the last edit, if that has changed it.
@@ -60,8 +65,10 @@ class EditableScenario {
   Result<std::string> redo(script::Interpreter& run, const ProgressCallback& progress);
   // Grows with every edit, undo and redo.
   std::uint64_t changes() const { return changes_; }
-  // Starts a new run from these lines. Errors: those of the first line, or Budget if it was canceled.
-  Result<void> open(script::Interpreter& run, UserLines lines, const ProgressCallback& progress);
+  // Starts a new run from these lines. If they take more than `max_steps`, it gets only about that many steps, and the
+  // result is false. Errors: those of the first line, or Budget if it was canceled.
+  Result<bool> open(script::Interpreter& run, UserLines lines, const ProgressCallback& progress,
+                    std::size_t max_steps);
 
   // Gives a new branch the lines with which another player has taken the same steps, and that player's pending faults.
   void take_lines(script::Interpreter& run, UserLines lines, const LinePlayer& player);
@@ -80,6 +87,13 @@ class EditableScenario {
  private:
   struct Version;
   using Versions = std::vector<std::shared_ptr<const Version>>;  // never compared
+  // What the lines of the marks were last written for. Reading them again means parsing them.
+  struct SpelledMarks {
+    std::vector<script::TimelineMark> marks;
+    std::vector<std::pair<std::string, std::size_t>> lines;  // the text and the end of each
+    std::size_t end = 0;
+    friend bool operator==(const SpelledMarks&, const SpelledMarks&) = default;
+  };
   struct BranchLines {
     UserLines lines;
     std::size_t gapless = 1;  // how many lines are known to follow each other
@@ -87,11 +101,7 @@ class EditableScenario {
     bool is_exact = false;  // they have been played, and gave the branch
     Versions undo = {};
     Versions redo = {};
-  };
-  struct Observation {
-    sim::BranchId branch = 0;
-    sim::World world;
-    result::RunWitness witness = {};
+    std::optional<SpelledMarks> spelled_marks = {};
   };
   struct Replayed {
     UserLines lines;
@@ -111,6 +121,7 @@ class EditableScenario {
                 const ProgressCallback& progress);
   bool fill_gaps(const script::Interpreter& run, const ProgressCallback& progress);
   bool follow_all(const script::Interpreter& run, const ProgressCallback& progress);
+  void follow_marks(const script::Interpreter& run);
   void give_ids(UserLines& lines);
 
   // -- scenario_edits.cc
@@ -136,7 +147,9 @@ class EditableScenario {
   std::uint64_t next_id_ = 1;
   std::uint64_t changes_ = 0;
   std::string refusal_;
-  std::optional<Observation> observation_;
+  BranchWitness witness_;
+  WaitEvents waits_;
+  std::uint64_t timeline_of_waits_ = 0;  // the interpreter's count of timelines
 };
 
 }  // namespace orrery::scenario

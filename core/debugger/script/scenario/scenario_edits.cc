@@ -88,8 +88,7 @@ Result<UserLines> EditableScenario::exact_lines_of(const script::Interpreter& ru
   if (!exact) return fail(exact.error());
   give_ids(exact->lines);
   // The player has seen every step, which spares witness() a replay of its own.
-  if (branch == branch_)
-    observation_ = Observation{branch, exact->player.world(), exact->player.witness()};
+  if (branch == branch_) witness_ = {branch, exact->player};
   return std::move(exact->lines);
 }
 
@@ -135,7 +134,9 @@ Result<EditableScenario::ReplayedBranches> EditableScenario::replay(
 
 void EditableScenario::take_replayed(script::Interpreter& run, ReplayedBranches replayed) {
   const LinePlayer& player = replayed.at(branch_).player;
-  observation_ = Observation{branch_, player.world(), player.witness()};
+  witness_ = {branch_, player};
+  if (branch_ == 0 && player.run().timeline().config() == run.timeline().config())
+    run.monitor().log() = player.run().monitor().log();
   const std::string cluster = cluster_in(replayed.at(branch_).lines).text;
   for (auto& [no, one] : replayed) {
     BranchLines& listed = branches_[no];
@@ -305,8 +306,8 @@ Result<std::string> EditableScenario::redo(script::Interpreter& run,
   return return_to(run, &BranchLines::redo, &BranchLines::undo, progress);
 }
 
-Result<void> EditableScenario::open(script::Interpreter& run, UserLines lines,
-                                    const ProgressCallback& progress) {
+Result<bool> EditableScenario::open(script::Interpreter& run, UserLines lines,
+                                    const ProgressCallback& progress, std::size_t max_steps) {
   const auto config = config_of(cluster_in(lines).text, server::kServerModel);
   if (!config) return fail(config.error());
   LinePlayer player(*config, LinePlayer::Use::Shown);
@@ -314,8 +315,13 @@ Result<void> EditableScenario::open(script::Interpreter& run, UserLines lines,
   const ProgressCallback by_lines{[&](std::uint64_t /*steps*/, std::uint64_t /*all*/) {
     return progress.lasts(played, lines.size());
   }};
-  for (; played < lines.size(); ++played) {
-    if (!player.play(lines[played], by_lines)) return fail(Errc::Budget, "opening was stopped");
+  player.stop_after(max_steps);
+  while (played < lines.size() && player.play(lines[played], by_lines)) ++played;
+  if (played < lines.size()) {
+    if (player.position() <= max_steps) return fail(Errc::Budget, "opening was stopped");
+    run.adopt(player.run().timeline());
+    run.monitor().log() = player.run().monitor().log();
+    return false;
   }
   run.adopt(sim::Timeline(*config));
   start_over(run);
@@ -324,7 +330,7 @@ Result<void> EditableScenario::open(script::Interpreter& run, UserLines lines,
   ReplayedBranches replayed;
   replayed.emplace(0, Replayed{std::move(lines), std::move(player)});
   take_replayed(run, std::move(replayed));
-  return {};
+  return true;
 }
 
 }  // namespace orrery::scenario

@@ -211,7 +211,7 @@ bool EditableScenario::restore(script::Interpreter& run,
   has_own_spelling_ = !players.empty();
   run.revive_faults(origins);
   if (const auto current = players.find(run.timeline().branch()); current != players.end())
-    observation_ = Observation{current->first, current->second.world(), current->second.witness()};
+    witness_ = {current->first, current->second};
   enter_branch(run);
   return fits;
 }

@@ -69,6 +69,13 @@ UserLine line_stating(const script::WatchedInvariant& invariant, std::size_t pos
                        UserLine::Kind::Invariant, position);
 }
 
+bool has_anything_standing(const script::Interpreter& run, const UserLines& lines) {
+  return !run.invariants().empty() || run.conditions().knows_a_condition() ||
+         std::ranges::any_of(lines, [](const UserLine& line) {
+           return !line.armed.empty() || line.kind == UserLine::Kind::Invariant;
+         });
+}
+
 UserLines missing_lines(const script::Interpreter& run, std::size_t position, UserLines& lines,
                         std::vector<std::string>& later) {
   UserLines out;

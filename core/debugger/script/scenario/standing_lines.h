@@ -17,5 +17,7 @@ UserLines missing_lines(const script::Interpreter& run, std::size_t position, Us
 // Adds an aside after the lines that end at its position. Returns false if that is within a line.
 bool insert_aside(UserLine aside, UserLines& lines);
 UserLine line_stating(const script::WatchedInvariant& invariant, std::size_t position);
+// If not, missing_lines() finds nothing to do, wherever the cursor is.
+bool has_anything_standing(const script::Interpreter& run, const UserLines& lines);
 
 }  // namespace orrery::scenario

@@ -121,13 +121,12 @@ class StepSpeller {
     if (waits_from_ == at_) return;
     // The wait is for the step that set a fault off, and returns after the fault.
     for (end = at_; end > waits_from_ + 1 && fired_at(end - 1) != nullptr;) --end;
-    script::EventCounter counter(timeline_, waits_from_);
-    const Nanos began = counter.world().now();
-    std::vector<script::StepEvent> events;
-    while (counter.position() < end) events = counter.step(timeline_);
+    WaitEvents own;
+    WaitEvents& waits = steps_.waits != nullptr ? *steps_.waits : own;
+    const std::vector<script::StepEvent>& events = waits.at(timeline_, waits_from_, end);
     const bool is_telling = !events.empty() && events[0].kind < script::StepEvent::Kind::Failpoint;
     if (!is_telling && can_run_to(at_)) return add_spelled(run_line(at_), at_);
-    const bool is_long = counter.world().now() > began + kDefaultEventWait.value();
+    const bool is_long = waits.duration() > kDefaultEventWait;
     add_spelled(text("until {}{}",
                      events.empty() ? text("steps >= {}", end) : script::to_text(events.front()),
                      is_long ? " within 1000h" : ""),

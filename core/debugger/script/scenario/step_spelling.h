@@ -8,6 +8,7 @@
 
 #include "base/progress_callback.h"
 #include "script/scenario/line.h"
+#include "script/scenario/wait_events.h"
 
 namespace orrery::scenario {
 
@@ -18,6 +19,7 @@ struct StepsToSpell {
   std::vector<script::FiredFault> fired = {};
   // Whether a recorded command that gives the same steps again becomes a line as it is.
   bool keeps_commands = true;
+  WaitEvents* waits = nullptr;  // of a caller that will spell the next steps too
 };
 
 // Appends to `lines`, whose last waits it may extend. Returns false if it was canceled, and then changes nothing.

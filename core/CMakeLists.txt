@@ -34,7 +34,8 @@ foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
 endforeach()
 
-orrery_merge(proto raft disk wal backend mvcc datadir watch lease auth v2watch compat INTO server)
+# The server stays apart, because users edit the member, and a first edit recompiles the rest of its unit.
+orrery_merge(proto raft disk wal backend mvcc datadir lease auth v2watch compat INTO watch)
 orrery_merge(model client external_node sim linearizability INTO invariants)
 orrery_merge(narration trace why result question INTO explain)
 orrery_merge(flow debugger rule_catalog plain_code code_outline language etcdctl INTO console)

@@ -494,6 +494,12 @@ TEST_F(ScenarioPanelsTest, ViolationsAreTheSameWhoeverHasCheckedTheSteps) {
   expect_agreement();
 }
 
+TEST_F(ScenarioPanelsTest, AStaleLeaderThatOutlivesItsSuccessorIsNotElectedAgain) {
+  on.type("cluster 3|settle|freeze n3|until leader != n3 and leader != none|crash leader");
+  EXPECT_EQ(rows().at(3).result, "n1 is elected");
+  EXPECT_EQ(rows().at(4).result, "leader is n1");
+}
+
 TEST_F(ScenarioPanelsTest, OnlyTheRowsThatAreAskedForAreRead) {
   on.type("cluster 3|settle|put a 1|put b 2|get a");
   finish();

@@ -21,6 +21,12 @@ std::uint32_t client_of_step(const sim::Action& action) {
   return submit != nullptr ? submit->client : sim::client_reached_by(action);
 }
 
+// A deposed leader that has not noticed is the cluster's only one again when its successor crashes.
+bool has_won(std::uint32_t leader, const invariants::PreviousState& before) {
+  const invariants::PreviousMemberState* then = before.find(leader);
+  return then == nullptr ? before.has_joined_since(leader) : !then->raft.is_leader();
+}
+
 }  // namespace
 
 void RunWitness::before_step(const sim::World& world, const sim::Action& action) {
@@ -50,7 +56,7 @@ void RunWitness::after_step(const sim::World& world, const sim::Action& action) 
   if (run != nullptr && world.member(run->member).up())
     note_lane(world.member(run->member).running(), run->lane);
   if (const std::uint32_t leader = sim::leader_number(world);
-      std::exchange(leader_, leader) != leader && leader != 0) {
+      std::exchange(leader_, leader) != leader && leader != 0 && has_won(leader, step.before)) {
     elections_.push_back({static_cast<std::size_t>(world.steps()), leader});
   }
   const client::Client* client = sim::find_client(world, sim::client_reached_by(action));

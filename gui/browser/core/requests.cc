@@ -23,6 +23,7 @@
 #include "gui/browser/core/views.h"
 #include "gui/browser/core/why_json.h"
 #include "gui/session/armed_crash_offers.h"
+#include "gui/session/scenario_panels.h"
 #include "gui/session/timeline_strip.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
@@ -98,6 +99,10 @@ const char* output_need_name(PageSession& session, bool lists_results) {
 // The state of the run, and the lines printed since the last answer.
 Json stand_json(PageSession& session) {
   static constexpr std::array kKinds{"command", "output", "error", "note"};
+  // After a few steps, the first picture of Scenario can already have them. A long backlog is read between pictures.
+  constexpr std::size_t kStepsReadUnasked = 500;
+  if (session.branch_summary().ranks().size() == session.branch().length() && !session.is_busy())
+    session.scenario_panels().read_steps(kStepsReadUnasked);
   session.run_deferred();
   Json lines = Json::array();
   for (const PageLine& one : session.take_lines()) {

@@ -127,7 +127,7 @@ class Core {
   start() {
     this.isThere = false;
     this.worker = new Worker(this.address);
-    this.worker.onmessage = ({ data }) => this.hear(data);
+    this.worker.onmessage = ({ data }) => (data.answers ?? [data]).forEach((one) => this.hear(one));
     this.worker.onerror = (event) => {
       this.release();
       for (const { reject } of this.waiting.values()) reject(new Error(event.message || 'the worker could not start'));
@@ -153,9 +153,22 @@ class Core {
       if (!request) continue;
       if (request.message.label && this.waiting.keys().next().value !== id) break;
       request.isPosted = true;
-      this.worker.postMessage({ id, ...request.message });
+      this.deliver({ id, ...request.message });
     }
     this.onQueue?.();
+  }
+
+  // A step leads to eight requests, and a message costs about as much as a small picture. So they travel together.
+  deliver(request) {
+    const { worker } = this;
+    if (this.outbox?.worker !== worker) {
+      const outbox = this.outbox = { worker, requests: [] };
+      queueMicrotask(() => {
+        if (this.outbox === outbox) this.outbox = null;
+        worker.postMessage({ requests: outbox.requests });
+      });
+    }
+    this.outbox.requests.push(request);
   }
 
   hear({ id, answer, broken, done, all, events, silence }) {

@@ -52,7 +52,7 @@ class Console {
   }
 
   complain(words) {
-    at('refused').replaceChildren(...Words.withCode(words));
+    if (words || at('refused').firstChild) at('refused').replaceChildren(...Words.withCode(words));
   }
 
   showSaid(isShown) {

@@ -42,6 +42,7 @@ const page = {
   // Long work asks after each small piece of it; how often anybody looks up is this side's affair.
   goes_on(done, all) {
     if (performance.now() - lookedUp < 100) return 1;
+    sendAnswers();
     postMessage({ done, all });
     if (canPause) return lookUp();
     lookedUp = performance.now();
@@ -156,15 +157,32 @@ async function install(program) {
 
 async function answer({ id, begin, program, question }) {
   try {
-    if (program) return void postMessage({ id, answer: await install(program) });
+    if (program) return { id, answer: await install(program) };
     programs.beginRequest();
     lookedUp = performance.now();
     isStopped = false;
     if (begin) await start(begin);
     const words = begin ? JSON.stringify({ stops: canPause }) : await (canPause ? askPatiently : ask)(question);
-    postMessage({ id, answer: words });
+    return { id, answer: words };
   } catch (error) {
-    postMessage({ id, broken: begin ? String(error && error.message || error) : reasonOf(error) });
+    return { id, broken: begin ? String(error && error.message || error) : reasonOf(error) };
+  }
+}
+
+const unsent = [];
+
+function sendAnswers() {
+  if (unsent.length) postMessage({ answers: unsent.splice(0) });
+}
+
+// The page waits for all the views of a step, so their answers share a message. A student's program may never return,
+// and the page must then know which request it was in.
+async function answerAll(requests) {
+  for (const [i, one] of requests.entries()) {
+    const told = await answer(one);
+    unsent.push(told);
+    const mayWait = one.isView && requests[i + 1]?.isView && !told.broken && !Object.keys(programs.files).length;
+    if (!mayWait) sendAnswers();
   }
 }
 
@@ -172,6 +190,6 @@ let last = Promise.resolve();
 if (typeof onmessage !== 'undefined') {
   onmessage = ({ data }) => {
     if (data.stop) isStopped = true;
-    else last = last.then(() => answer(data));
+    else last = last.then(() => answerAll(data.requests));
   };
 }

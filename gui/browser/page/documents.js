@@ -63,7 +63,8 @@ class Documents {
     const state = `${edited ? 'edited' : ''}${this.open.length > 1 ? ` (${this.open.length} open)` : ''}`;
     if (title.textContent !== name) title.textContent = name;
     if (mark.textContent !== state) mark.textContent = state;
-    if (!at('run').hidden && this.page.router) document.title = `${name}${edited ? ' (edited)' : ''} – Orrery`;
+    const tab = `${name}${edited ? ' (edited)' : ''} – Orrery`;
+    if (!at('run').hidden && this.page.router && document.title !== tab) document.title = tab;
     // The `save` command writes to the page's memory only.
     for (const path of this.run.stand.saved?.splice(0) ?? []) this.run.core.ask('file', { path }).then(({ text }) => Files.save(path, text));
     this.drafts.touch(id);

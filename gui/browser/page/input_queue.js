@@ -38,7 +38,8 @@ class InputQueue {
   setBusy(isBusy) {
     clearTimeout(this.timer);
     at('run').setAttribute('aria-busy', String(isBusy));
-    at('busy').hidden = true;
+    // Setting `hidden` costs a frame, even if it is set already.
+    at('busy').toggleAttribute('hidden', true);
     if (!isBusy) return;
     this.timer = setTimeout(() => {
       at('busy').hidden = false;

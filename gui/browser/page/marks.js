@@ -49,7 +49,7 @@ class Marks {
   async follow({ presenting, slide, tick, showings, view, chosen, actions }) {
     const { run, host } = this.page;
     const hadSlide = document.body.classList.contains('on-slide');
-    at('lecture').hidden = !presenting;
+    at('lecture').toggleAttribute('hidden', !presenting);
     document.body.classList.toggle('on-slide', slide);
     if (slide && !hadSlide) this.panels[0].body.focus({ preventScroll: true });
     clearTimeout(this.timer);

@@ -1,7 +1,7 @@
 // A panel that shows one of the core's pictures, and the menu of a picture's item. Neither knows any particular view.
 /// <reference path="./globals.d.ts" />
 /* global Board, make, Panel, ViewControls */
-/* exported ItemMenu, PicturePanel, PreviewsPanel */
+/* exported afterNextFrame, ItemMenu, PicturePanel, PreviewsPanel */
 'use strict';
 
 // A tab that is hidden meanwhile has no next frame.

@@ -83,8 +83,9 @@ class Scenario {
 
   /** @param {ScenarioState} state */
   follow({ offered, working }) {
-    at('outcomes').hidden = !offered;
-    at('outcomes').setAttribute('aria-pressed', String(this.showsMap && !this.page.run.stand?.why.open));
+    const isPressed = String(this.showsMap && !this.page.run.stand?.why.open);
+    at('outcomes').toggleAttribute('hidden', !offered);
+    if (at('outcomes').ariaPressed !== isPressed) at('outcomes').ariaPressed = isPressed;
     if (working && !this.isAdvancing) this.advance();
   }
 

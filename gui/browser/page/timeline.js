@@ -44,7 +44,11 @@ class Timeline {
     const label = /^at-[\d.]+$/.test(branch) ? 'branch' : branch;
     if (at('branches').lastChild.textContent !== label) at('branches').lastChild.textContent = label;
     at('where').replaceChildren(make('span', {}, `${step} of ${steps}`), make('small', { 'data-clock': `t = ${clock}` }));
-    this.board.show(painter, picture, width);
+    this.board.showPicture(painter, picture, width, true);
+    const isStep = this.drawn && this.drawn.step !== step && !document.hidden;
+    const drawn = this.drawn = { step };
+    if (isStep) await this.run.wait(afterNextFrame());
+    if (drawn === this.drawn) this.board.showThings(picture.items, null);
   }
 
   async showBranches() {

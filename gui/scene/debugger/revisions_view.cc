@@ -468,6 +468,17 @@ class RevisionPainter {
     return fitting({has_word ? text("= {}, {}", value, word) : "= " + value, "= " + value, brief});
   }
 
+  // The column of earlier records stands for no one revision, so a long value may reach into an empty neighbor.
+  double record_width(const KeyLine& row, const KeyRecord& record, double usual) const {
+    const bool may_grow = record.revision < window_.first() && !record.tombstone &&
+                          !window_.compaction() && window_.compacted() < window_.first() &&
+                          !window_.columns().empty() &&
+                          !row.records.contains(window_.columns().front());
+    if (!may_grow) return usual;
+    const double needed = canvas_.text_width(value_label(record.value), Face::Small) + px(8);
+    return needed <= usual + step_ / 2 ? std::max(usual, needed) : usual;
+  }
+
   void draw_record(const KeyLine& row, const KeyRecord& record, double y) {
     // A compaction touches a row without writing to it.
     const bool is_only_compacted =
@@ -484,7 +495,8 @@ class RevisionPainter {
     const RecordLook look = look_of(record, record.revision == subject_revision());
     const double inset = step_ < px(kColumnWithValue) ? px(1.5) : px(6);
     const double high = std::clamp(pitch_ * 0.72, std::min(px(17), pitch_ - px(2)), px(kRecordBox));
-    const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2, step_ - 2 * inset, high);
+    const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2,
+                  record_width(row, record, step_ - 2 * inset), high);
     begin(text("record {} at {}", key_text(row.key), record.revision));
     canvas_.outline(at, look.fill, highlight.related ? Color::Accent : look.pen,
                     highlight.related ? 2.4 : 1, look.dashed);

@@ -287,6 +287,16 @@ TEST(Comparisons, AgreeWithTheWorldsAroundTheirStepAndAreDrawn) {
 }
 
 // A lecturer points at what they talk about.
+TEST(Comparisons, AnEarlierValueIsWholeIfItsRowHasRoom) {
+  ShownRun run;
+  for (const char* line : {"settle", "put app Available", "repeat 30 put filler v%"})
+    run.attempt(line);
+  const Size size(830, 480);
+  const Picture picture = picture_row("revisions").draw(run, run.scene(size));
+  EXPECT_TRUE(shows(picture, "Available"));
+  expect_legible(picture, size);
+}
+
 TEST(Comparisons, ThePointerAddsToolsToAViewAndChangesNoneOfItsWords) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     ShownRun run;

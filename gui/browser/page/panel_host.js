@@ -5,6 +5,8 @@
 /* exported Panel, PanelHost */
 'use strict';
 
+/** @type {Record<string, string>} With these, a phone has room for the tabs of all four views. */
+const kShortTitles = { 'raft-logs': 'Logs', watchers: 'Watchers', 'interval-tree': 'Tree' };
 // These share the lab guide's column, so that they never cover the picture that they talk about.
 const kSidePanels = ['lab', 'narration', 'why'];
 // Where the panels share one stack, the tabs of these lists come after those of the views.
@@ -62,8 +64,9 @@ class Panel {
     const picker = this.tools.querySelector('select');
     if (!picker) return shown;
     if (picker.length !== members + 1) picker.replaceChildren(...Array.from({ length: members + 1 }, (_, no) => make('option', { value: no }, `n${no}`)));
+    const isNarrow = document.documentElement.classList.contains('narrow');
     // Setting an equal text would make the browser lay out the page again.
-    const label = shown === 0 ? 'all' : shown === pinned ? 'auto' : `n${shown} (auto)`;
+    const label = shown === 0 ? 'all' : shown === pinned ? 'auto' : `n${shown}${isNarrow ? '' : ' (auto)'}`;
     if (picker.options[0].textContent !== label) picker.options[0].textContent = label;
     const value = String(shown === pinned ? pinned : 0);
     if (picker.value !== value) picker.value = value;
@@ -415,14 +418,18 @@ class PanelHost {
    */
   showFront(stack, previewed) {
     const front = this.frontOf(stack);
-    for (const { name, body, tools } of stack.panels.flatMap((one) => this.panels.get(one) ?? [])) {
+    const isNarrow = document.documentElement.classList.contains('narrow');
+    for (const { name, title, body, tools } of stack.panels.flatMap((one) => this.panels.get(one) ?? [])) {
+      const words = (isNarrow && kShortTitles[name]) || title;
+      if (at(`tab-${name}`).textContent !== words) at(`tab-${name}`).textContent = words;
       body.hidden = tools.hidden = name !== front;
       at(`tab-${name}`).setAttribute('aria-pressed', String(name === front));
       at(`tab-${name}`).hidden = name !== front && previewed.includes(name);
     }
     const tab = at(`tab-${front}`);
     tab.closest('.stack')?.classList.toggle('framed', front === this.placement.framed);
-    tab.parentElement?.scrollTo(tab.offsetLeft + (tab.offsetWidth - tab.parentElement.clientWidth) / 2, 0);
+    const spare = (tab.parentElement?.clientWidth ?? 0) - tab.offsetWidth;
+    tab.parentElement?.scrollTo(tab.offsetLeft <= spare ? 0 : tab.offsetLeft - spare / 2, 0);
   }
 
   async refresh() {

@@ -5,15 +5,14 @@ import { Browser } from '../../page/browser.mjs';
 import { serve } from '../../page/server.mjs';
 
 /**
- * Runs in the page. Its value is the error that the console shows for the line, or an empty string.
+ * Runs in the page. Its value is the line's own error, or an empty string. A request in the background may fail.
  * @param {string} line
  */
 const typing = (line) => `(async () => {
-  const known = new Set(document.querySelectorAll('#said .error'));
   at('line').value = ${JSON.stringify(line)};
   at('command').requestSubmit();
   do await new Promise((resolve) => { setTimeout(resolve, 10); }); while (at('run').ariaBusy === 'true');
-  return [...document.querySelectorAll('#said .error')].find((one) => !known.has(one))?.textContent ?? '';
+  return at('refused').textContent;
 })()`;
 
 const [program, site] = process.argv.slice(2);

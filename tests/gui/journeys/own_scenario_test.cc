@@ -37,6 +37,7 @@ class ScenarioJourney : public Journey {
   std::vector<std::string> results() {
     std::vector<std::string> out;
     const scene::ScenarioModel& model = session().scenario_panels().lines_model();
+    out.reserve(model.rows.size());
     for (std::size_t i = 0; i < model.rows.size(); ++i) out.push_back(model.row(i).result);
     return out;
   }

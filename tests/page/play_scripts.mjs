@@ -2,7 +2,7 @@
 // Plays scripts in the page's core. Each must hold, and its run must be the native program's to the last byte, with the
 // digest of every step.
 //   use: play_scripts.mjs SITE ORRERY SCRIPT...        (in the checkout's folder)
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -13,9 +13,12 @@ const folder = mkdtempSync(join(tmpdir(), 'orrery-page-'));
 const ask = await startCore(site);
 ask('keep', { files: Object.fromEntries(scripts.map((path) => [path, readFileSync(path, 'utf8')])) });
 
+// The labs' keys violate invariants on purpose, for which `play` exits with 1. A script may write files, which `play` does not replace.
 function natively(script) {
-  const run = join(folder, 'native.orrery');
-  execFileSync(resolve(orrery), ['play', resolve(script), '--save', run], { cwd: folder, stdio: 'pipe' });
+  const own = mkdtempSync(join(folder, 'play-'));
+  const run = join(own, 'native.orrery');
+  const { status, stderr } = spawnSync(resolve(orrery), ['play', resolve(script), '--save', run], { cwd: own, encoding: 'utf8', stdio: ['ignore', 'ignore', 'pipe'] });
+  if (status !== 0 && !(status === 1 && stderr.includes('Failed: the script does not expect this.'))) throw new Error(stderr);
   return readFileSync(run, 'utf8');
 }
 

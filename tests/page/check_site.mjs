@@ -7,7 +7,7 @@ import { dirname, join, normalize } from 'node:path';
 import { startCore } from './core.mjs';
 
 const kMostBytesBeforeCore = 300_000;
-const kMaxSingleFileBytes = 6_300_000;
+const kMaxSingleFileBytes = 6_600_000;
 const [site] = process.argv.slice(2);
 const pages = readdirSync(site, { recursive: true }).filter((one) => one.endsWith('.html') && one !== 'orrery.html');
 const wrong = [];

@@ -19,6 +19,27 @@ const placeOf = (panel) => page.ask(`Object.values(at('panel-${panel}').getBound
 /** @type {(names?: string[]) => Promise<string>} Those that are in sight. */
 const shown = (names = [...kViews, 'why', 'outcomes']) => page.ask(`${JSON.stringify(names)}.filter((name) => at('panel-' + name).clientWidth).join(' ')`);
 
+// Runs in the page. Its value lists the canvases that differ from their picture painted anew, by more than smoothing does.
+const kStaleCanvases = `[...document.querySelectorAll('canvas')].filter((canvas) => {
+  if (!canvas.painted || !canvas.width || !canvas.height) return false;
+  const { painter, shapes, scale } = canvas.painted;
+  const fresh = document.createElement('canvas');
+  painter.show(fresh, { size: [canvas.width / scale, canvas.height / scale], shapes }, scale);
+  const [kept, anew] = [canvas, fresh].map((one) => one.getContext('2d').getImageData(0, 0, one.width, one.height).data);
+  return kept.some((byte, i) => i % 4 === 3 ? Math.abs(byte - anew[i]) > 64 : kept[i | 3] > 200 && Math.abs(byte - anew[i]) > 64);
+}).map((canvas) => canvas.closest('[id]').id).join()`;
+
+// A step repaints only the part of a picture that it changes.
+async function repaintInParts() {
+  for (const line of ['put /registry/pods/a 1 &', 'crash n2', 'restart n2']) {
+    await page.type(line);
+    for (let step = 0; step < 6; ++step) {
+      await page.click('#step');
+      assert.equal(await page.ask(kStaleCanvases), '', `after ${line} and ${step + 1} steps`);
+    }
+  }
+}
+
 async function followCommands() {
   await page.type('stall w1');
   assert.equal(await shown(), 'watchers');
@@ -83,6 +104,7 @@ try {
   await chooseAView();
   await askWhy();
   await openTheMap();
+  await repaintInParts();
   await showAllFour();
   assert.deepEqual(page.faults, []);
 } finally {

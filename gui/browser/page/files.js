@@ -39,7 +39,7 @@ const Files = {
     const context = canvas.getContext('2d');
     context.globalCompositeOperation = 'destination-over';
     context.fillStyle = ground;
-    context.fillRect(0, 0, ...picture.size);
+    context.fillRect(0, 0, canvas.width, canvas.height);
     return new Promise((done) => { canvas.toBlob(done); });
   },
 };

@@ -2,6 +2,8 @@
 //   used by: page.js    from: core/picture_json.cc (the order of a shape's numbers), `look` (colours, type, icons)
 'use strict';
 
+const kLargestLetters = 48; // pixels
+
 class Painter {
   // `look`: the core's answer to "look"; `mode`: 'light' or 'dark'; `percent`: the size of the text.
   constructor(look, mode = 'light', percent = 100) {
@@ -14,13 +16,54 @@ class Painter {
   show(canvas, picture, scale = globalThis.devicePixelRatio || 1) {
     const [width, height] = picture.size;
     const size = [Math.round(width * scale), Math.round(height * scale)];
-    if (canvas.width !== size[0] || canvas.height !== size[1]) [canvas.width, canvas.height] = size;
+    const isResized = canvas.width !== size[0] || canvas.height !== size[1];
+    if (isResized) [canvas.width, canvas.height] = size;
     if (canvas.style.width !== `${width}px`) canvas.style.width = `${width}px`;
     if (canvas.style.height !== `${height}px`) canvas.style.height = `${height}px`;
+    const old = canvas.painted;
+    canvas.painted = { painter: this, scale, shapes: picture.shapes };
+    canvas.oncontextlost ??= () => { canvas.painted = null; };
+    const isKept = !isResized && old?.painter === this && old.scale === scale;
+    const changed = isKept ? Painter.changedArea(old.shapes, picture.shapes) : [0, 0, width, height];
+    if (changed[0] > changed[2]) return;
+    // Whole pixels of the screen, so that the edge leaves no seam.
+    const [left, top, right, bottom] = changed.map((one, i) => (i < 2 ? Math.floor : Math.ceil)(one * scale));
     const context = canvas.getContext('2d');
+    context.resetTransform();
+    context.save();
+    context.beginPath();
+    context.rect(left, top, right - left, bottom - top);
+    context.clip();
+    context.clearRect(left, top, right - left, bottom - top);
     context.setTransform(scale, 0, 0, scale, 0, 0);
-    context.clearRect(0, 0, width, height);
-    this.paint(context, picture);
+    const touches = (shape) => {
+      const reach = Painter.reach(shape);
+      return reach[0] * scale < right && reach[1] * scale < bottom && reach[2] * scale > left && reach[3] * scale > top;
+    };
+    this.paint(context, { shapes: isKept ? picture.shapes.filter(touches) : picture.shapes });
+    context.restore();
+  }
+
+  // [left, top, right, bottom] of all that a shape can paint, with its pen, the corners of a turned icon, and letters that are too high.
+  static reach({ 0: kind, 1: x, 2: y, 3: width, 4: height, 7: line }) {
+    const margin = kind === 4 ? kLargestLetters / 2 : 2 + line + (kind === 6 ? width : 0);
+    return [x + Math.min(width, 0) - margin, y + Math.min(height, 0) - margin, x + Math.max(width, 0) + margin, y + Math.max(height, 0) + margin];
+  }
+
+  // A step changes little of most pictures. This is the reach of the shapes between their equal beginning and their equal end.
+  static changedArea(old, now) {
+    const same = (a, b) => a.length === b.length && a.every((one, i) => one === b[i]);
+    const shorter = Math.min(old.length, now.length);
+    let [first, last] = [0, 0];
+    while (first < shorter && same(old[first], now[first])) ++first;
+    while (first + last < shorter && same(old.at(-1 - last), now.at(-1 - last))) ++last;
+    const area = [Infinity, Infinity, -Infinity, -Infinity];
+    for (const shapes of [old, now]) {
+      for (const shape of shapes.slice(first, shapes.length - last)) {
+        Painter.reach(shape).forEach((one, i) => { area[i] = i < 2 ? Math.min(area[i], one) : Math.max(area[i], one); });
+      }
+    }
+    return area;
   }
 
   paint(context, picture) {

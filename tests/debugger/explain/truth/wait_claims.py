@@ -62,7 +62,14 @@ REQUESTS = [
         "it waited at {n} for a leader to confirm its read index",
         lambda s: waits(s, s.call) and has_arrived(s, s.call, s.n) and flag_in(s.line, "consistency", "l") == "l",
     ),
-    event("waited .* for {n} to apply (?:its entry|the log up to its read index)", lambda s: ends_wait(s, f"run {s.n} ")),
+    event(
+        "(?<!it )waited .* for {n} to apply (?:its entry|the log up to its read index)",
+        lambda s: ends_wait(s, f"run {s.n} "),
+    ),
+    past(
+        "it waited at {n} for {m} to apply (?:its entry|the log up to its read index)",
+        lambda s: s["m"] == s.n and waits(s, s.call) and has_arrived(s, s.call, s.n),
+    ),
     state(
         "for its client to try again|c1 has {n}'s response, and waits before",
         lambda s: s.steps(rf"deliver n.->c1 .*(call {s.call.number}:|reset)|crash", s.call.step),

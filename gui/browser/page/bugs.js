@@ -37,7 +37,7 @@ class BugGallery {
   /** @param {BugHit} hit */
   card(hit) {
     // Only the site has the text pages. orrery.html and a classroom have the app alone.
-    const read = hit.kind === 'question' && at('texts') ? make('a', { href: `questions.html#${hit.name}`, 'aria-label': `Read about: ${hit.title}` }, 'Read about it') : '';
+    const read = hit.kind === 'question' && at('texts') ? make('a', { href: `questions.html#${hit.name}`, 'aria-label': `Read about it: ${hit.title}` }, 'Read about it') : '';
     return make('li', {}, make('button', { type: 'button', onclick: () => this.open(hit) },
       make('b', {}, hit.title), make('small', {}, hit.label), make('span', {}, hit.summary.replaceAll('`', '')), hit.note ? make('strong', {}, hit.note) : ''), read);
   }

@@ -11,18 +11,12 @@ const address = site.startsWith('http') ? site : pathToFileURL(resolve(site, 'or
 const page = await Browser.open(program, address, hand);
 
 /** @type {(id: string) => Promise<string>} The words that were last painted in this element. */
-const painted = (id) => page.ask(`at('${id}').querySelector('canvas').words.join('\\n')`);
+const painted = (id) => page.ask(`at('${id}').querySelector('canvas').painted.shapes.flatMap((shape) => Painter.named(shape).words ?? []).join('\\n')`);
 /** @type {(id: string) => Promise<string>} */
 const maximizeOpacity = (id) => page.ask(`getComputedStyle(at('${id}').parentElement.querySelector('.tool.window')).opacity`);
 const countPanels = () => page.ask('document.querySelectorAll("#panels .stack").length');
 const step = async () => parseInt(await page.text('#where'), 10);
 const rest = () => page.click('#line');
-
-function recordPaintedWords() {
-  return page.ask(`{ const [{ show }, { fillText }] = [Painter.prototype, CanvasRenderingContext2D.prototype];
-    Painter.prototype.show = function (canvas, ...more) { canvas.words = []; return show.call(this, canvas, ...more); };
-    CanvasRenderingContext2D.prototype.fillText = function (...all) { this.canvas.words?.push(all[0]); return fillText.apply(this, all); }; 0 }`);
-}
 
 /** @param {string} id */
 async function enter(id) {
@@ -98,10 +92,9 @@ async function stepWithoutMovingAPanel() {
 
 try {
   await page.driver.resize(1366, 768);
-  await recordPaintedWords();
   await page.explore();
   await page.click('#all-four');
-  await showTools({ 'raft-logs': /^Key/m, revisions: /keyIndex/, 'interval-tree': /^red/m });
+  await showTools({ 'raft-logs': /^Key/m, 'interval-tree': /^Look up/m });
   await filterAndZoom();
   await maximize();
   await leaveEmptyPanelsBehind();

@@ -69,7 +69,7 @@ async function branchAndCompare() {
   await screenshot('compare');
   await page.click('#panel-compare .things button', 'Close side by side');
   const work = await workShown();
-  assert.match(work[1], /leaves main at step \d+ with crash n1.*mark at step/);
+  assert.match(work[1], /leaves main at step \d+ with crash n1.*1\. mStep \d+ of main/);
   return work;
 }
 

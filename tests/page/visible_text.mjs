@@ -9,11 +9,11 @@ function recordPaintedWords() {
       listener(this, ...values);
     };
   };
-  const cover = ({ canvas, globalAlpha, fillStyle }, x, y, width, height) => {
-    if (globalAlpha < 1 || !fillStyle.startsWith('#')) return;
-    canvas.words = canvas.words?.filter((one) => one.right <= x + 1 || one.left >= x + width - 1 || one.bottom <= y + 1 || one.top >= y + height - 1);
+  const erase = ({ canvas }, x, y, width, height) => {
+    canvas.words = (canvas.words ?? []).filter((one) => one.right <= x + 1 || one.left >= x + width - 1 || one.bottom <= y + 1 || one.top >= y + height - 1);
   };
-  after('clearRect', ({ canvas }) => { canvas.words = []; });
+  const cover = (context, ...box) => context.globalAlpha === 1 && context.fillStyle.startsWith('#') && erase(context, ...box);
+  after('clearRect', erase);
   after('fillRect', cover);
   after('beginPath', (context) => { context.box = null; });
   after('roundRect', (context, ...box) => { context.box = box; });

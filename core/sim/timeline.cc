@@ -133,6 +133,15 @@ Result<void> Timeline::start_branch(std::string name) {
   return {};
 }
 
+void Timeline::take_branch(const Timeline& other, BranchId taken, BranchId parent) {
+  Branch branch = other.branches_[taken];
+  check(branch.fork <= branches_[parent].length(), "a branch forks within its parent");
+  while (branch.fork < branches_[parent].fork) parent = branches_[parent].parent;
+  branch.parent = parent;
+  branches_.push_back(std::move(branch));
+  checkpoints_.push_back(other.checkpoints_[taken]);
+}
+
 Result<void> Timeline::switch_to(std::string_view name) {
   for (BranchId no = 0; no < branches_.size(); ++no) {
     if (branches_[no].name != name) continue;

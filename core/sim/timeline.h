@@ -68,6 +68,9 @@ class Timeline {
   void mark_last(std::string line);
   // Starts an empty branch at the cursor and switches to it. Errors: the name is taken.
   Result<void> start_branch(std::string name);
+  // Adds a branch of another timeline as a child of `parent`, without performing its steps again. The cursor stays.
+  // requires: both have the same configuration, the name is free, and `parent` has the steps before the branch's fork
+  void take_branch(const Timeline& other, BranchId taken, BranchId parent);
   // Moves to the tip of another branch. Errors: no such branch.
   Result<void> switch_to(std::string_view name);
 

@@ -52,6 +52,27 @@ TEST(Timeline, JumpingToAnyStepRestoresTheStateRecordedThere) {
   }
 }
 
+TEST(Timeline, ABranchTakenFromAnotherTimelineHasItsStatesUnderItsNewParent) {
+  Recorded old(300);
+  ASSERT_TRUE(old.timeline.jump(100));
+  ASSERT_TRUE(old.timeline.start_branch("side"));
+  ASSERT_TRUE(old.timeline.perform(Crash{2, {}}));
+  for (int i = 0; i < 100; ++i) ASSERT_TRUE(old.timeline.perform(*old.timeline.world().next()));
+  Recorded other(200);
+  ASSERT_TRUE(other.timeline.jump(150));
+  ASSERT_TRUE(other.timeline.start_branch("later"));
+
+  other.timeline.take_branch(old.timeline, 1, 1);
+
+  EXPECT_EQ(other.timeline.branch(), 1U);
+  EXPECT_EQ(other.timeline.branches()[2].parent, 0U);
+  ASSERT_TRUE(other.timeline.switch_to("side"));
+  for (const std::size_t position : {201U, 150U, 101U, 100U, 40U}) {
+    EXPECT_EQ(other.timeline.world_at(position).digest(), old.timeline.world_at(position).digest())
+        << position;
+  }
+}
+
 TEST(Timeline, AJumpBeyondTheEndIsRefused) {
   Recorded run(10);
 

@@ -117,8 +117,14 @@ Result<sim::Timeline> rebuilt(const sim::Timeline& old, const sim::WorldConfig& 
   Result<void> done = has_root ? Result<void>() : copy_steps(origins.front(), out, progress);
   const std::vector<BranchStart> unchanged = unchanged_starts(old, origins);
   for (sim::BranchId no = 1; done && no < origins.size(); ++no) {
+    const sim::Timeline& source = origins[no].run->timeline();
     const BranchStart start =
-        start_in(out, {origins[no].run->timeline(), origins[no].branch}, starts[no], unchanged[no]);
+        start_in(out, {source, origins[no].branch}, starts[no], unchanged[no]);
+    if (keeps_its_steps(origins[no]) && source.branches()[no].fork == start.fork &&
+        source.config() == config) {
+      out.take_branch(source, no, start.parent);
+      continue;
+    }
     done = out.switch_to(old.branches()[start.parent].name)
                .and_then([&] { return out.jump(start.fork); })
                .and_then([&] { return out.start_branch(old.branches()[no].name); })

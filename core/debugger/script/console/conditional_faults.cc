@@ -191,8 +191,10 @@ void Conditions::copy_branch(const Conditions& other, const sim::Timeline& of_ot
                              sim::BranchId from, const sim::Timeline& timeline, sim::BranchId to) {
   const auto copy = [&](const auto& all, auto& out) {
     for (const auto& one : all) {
-      if (one.place.leads_to(of_other, from))
-        out.emplace_back(one).place = one.place.moved_to(timeline, to);
+      if (!one.place.leads_to(of_other, from)) continue;
+      auto moved = one;
+      moved.place = one.place.moved_to(timeline, to);
+      out.push_back(std::move(moved));
     }
   };
   copy(other.awaited_, awaited_);

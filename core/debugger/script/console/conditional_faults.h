@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "base/containers/sequence.h"
 #include "base/result.h"
 #include "script/console/branch_place.h"
 #include "script/console/fault_actions.h"
@@ -153,8 +154,9 @@ class Conditions {
   std::vector<Condition> waiting_;
   mutable std::vector<AwaitedEvent> awaited_;  // waiting_lines() lets their counters catch up
   FaultEndings endings_;
-  std::vector<FiredAt> fired_;
-  std::vector<EndingsAt> checkpoints_;
+  // Both grow with the run, and a replay copies them before each line.
+  Sequence<FiredAt> fired_;
+  Sequence<EndingsAt> checkpoints_;
 };
 
 // Lab records of these models replay with a timed partition that heals every link, and an end that ignores the cursor.

@@ -106,7 +106,7 @@ QWidget* part_named(WindowShell& shell, const QString& name) {
 }
 
 void finish_background_work(Session& session) {
-  // The timeline's summary of a long run is built in deferred slices.
+  // The timeline's summary is built in deferred slices, or with the checks if the run is very long.
   const auto summarized = [&session] { return session.branch_summary().ranks().size(); };
   for (std::size_t last = 0; std::exchange(last, summarized()) < summarized();)
     QCoreApplication::processEvents();

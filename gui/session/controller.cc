@@ -356,9 +356,15 @@ void Controller::work(std::string description,
   become_idle();
 }
 
+std::size_t Controller::steps_to_check() const {
+  return index_.unchecked_steps() + index_.unchecked_later_steps();
+}
+
 void Controller::advance_checks(std::size_t max_steps) {
+  if (is_busy()) return;
+  index_.summarize_steps(max_steps);
   // Reading the scenario's results checks the same steps.
-  if (!has_pending_checks() || !scenario_panels_->read_steps(max_steps)) return;
+  if (steps_to_check() == 0 || !scenario_panels_->read_steps(max_steps)) return;
   if (index_.unchecked_steps() == 0) {
     if (index_.check_later_steps(max_steps)) notify(Change::History);
     return;
@@ -370,8 +376,9 @@ void Controller::advance_checks(std::size_t max_steps) {
 
 std::string Controller::pending_checks_text() const {
   if (!has_pending_checks()) return {};
-  return text("Checking invariants: {} left",
-              scene::counted(index_.unchecked_steps() + index_.unchecked_later_steps(), "step"));
+  if (const std::size_t steps = steps_to_check(); steps > 0)
+    return text("Checking invariants: {} left", scene::counted(steps, "step"));
+  return text("Marking the timeline: {} left", scene::counted(index_.unsummarized_steps(), "step"));
 }
 
 }  // namespace orrery::gui

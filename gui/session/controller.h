@@ -130,9 +130,10 @@ class Controller : public scene::RunFacts, public FrontEnd {
   LongWork& long_work() { return work_; }
   ProgressCallback progress_callback() { return work_.progress_callback(); }
 
-  // -- Invariants that a long command has left unchecked. The front end calls advance_checks() while it is idle.
+  // -- The invariants and the timeline's marks, where a long command has left them behind. The front end calls
+  // advance_checks() while it is idle.
   bool has_pending_checks() const {
-    return !is_busy() && index_.unchecked_steps() + index_.unchecked_later_steps() > 0;
+    return !is_busy() && steps_to_check() + index_.unsummarized_steps() > 0;
   }
   void advance_checks(std::size_t max_steps = 256);
   // "Checking invariants: 47,735 steps left"; empty unless has_pending_checks().
@@ -217,6 +218,7 @@ class Controller : public scene::RunFacts, public FrontEnd {
   void serve_demand(const script::Command& command, script::Outcome& outcome);
   void move_quietly(std::size_t position, CursorRoute route);
   void announce_branch();
+  std::size_t steps_to_check() const;
   void follow_marks(const script::Command& command, const std::string& unused_name);
 
   // -- controller_attempt.cc

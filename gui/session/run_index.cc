@@ -12,12 +12,15 @@ namespace {
 
 constexpr std::size_t kFollowedAtOnce = 1'000;  // steps
 constexpr std::size_t kTracedAtOnce = 5'000;    // steps
+// The web app runs all deferred slices before it answers, and without showing progress.
+constexpr std::size_t kMaxDeferredSteps = 30'000;
 
 }  // namespace
 
 void RunIndex::reset() {
   steps_ = {};
   branch_summary_ = {};
+  is_far_behind_ = false;
   violations_ = {};
   sampler_ = {};
   requests_ = {};
@@ -25,15 +28,30 @@ void RunIndex::reset() {
 
 void RunIndex::follow() {
   steps_.update(host_.timeline());
-  follow_summary();
+  follow_summary(kFollowedAtOnce);
 }
 
 void RunIndex::resume() {
   if (std::exchange(is_slice_skipped_, false)) defer_summary();
 }
 
-void RunIndex::follow_summary() {
-  if (!branch_summary_.follow(host_.timeline(), kFollowedAtOnce)) defer_summary();
+bool RunIndex::follow_summary(std::size_t max_steps) {
+  if (branch_summary_.follow(host_.timeline(), max_steps)) {
+    is_far_behind_ = false;
+    return true;
+  }
+  // A class replays a lesson's requests, so those must not depend on how long the student has waited.
+  if (!host_.document().lesson &&
+      host_.branch().length() > branch_summary_.ranks().size() + kMaxDeferredSteps)
+    is_far_behind_ = true;
+  if (!is_far_behind_) defer_summary();
+  return false;
+}
+
+void RunIndex::continue_summary(std::size_t max_steps) {
+  if (!follow_summary(max_steps)) return;
+  host_.narrator().narrate_again();
+  host_.notify(Controller::Change::History);
 }
 
 void RunIndex::defer_summary() {
@@ -41,12 +59,17 @@ void RunIndex::defer_summary() {
   host_.defer([this] {
     is_slice_due_ = false;
     is_slice_skipped_ = host_.is_busy();
-    if (is_slice_skipped_) return;
-    follow_summary();
-    if (is_slice_due_) return;
-    host_.narrator().narrate_again();
-    host_.notify(Controller::Change::History);
+    if (!is_slice_skipped_) continue_summary(kFollowedAtOnce);
   });
+}
+
+std::size_t RunIndex::unsummarized_steps() const {
+  const std::size_t length = host_.branch().length();
+  return is_far_behind_ ? length - std::min(length, branch_summary_.ranks().size()) : 0;
+}
+
+void RunIndex::summarize_steps(std::size_t max_steps) {
+  if (is_far_behind_) continue_summary(max_steps);
 }
 
 const scene::Series& RunIndex::series() {

@@ -28,6 +28,9 @@ class RunIndex {
   void follow();
   // Schedules a slice that was due during long work.
   void resume();
+  // The steps that branch_summary() lacks; 0 if they are so few that deferred slices add them.
+  std::size_t unsummarized_steps() const;
+  void summarize_steps(std::size_t max_steps);
   void forget_checks();
   // The steps before the cursor that checks() does not cover; 0 if they are so few that it checks them itself.
   std::size_t unchecked_steps() const;
@@ -48,7 +51,9 @@ class RunIndex {
   std::string hash_badge(std::uint32_t member);
 
  private:
-  void follow_summary();
+  // Returns true if the summary is complete.
+  bool follow_summary(std::size_t max_steps);
+  void continue_summary(std::size_t max_steps);
   void defer_summary();
   void defer_tracing();
 
@@ -57,6 +62,7 @@ class RunIndex {
   narration::BranchSummary branch_summary_;
   bool is_slice_due_ = false;      // a slice of branch_summary_ is scheduled
   bool is_slice_skipped_ = false;  // one was due during long work, and follows it
+  bool is_far_behind_ = false;     // until summarize_steps() has completed the summary
   std::optional<std::vector<scene::CheckStatus>> checks_;
   bool is_catching_up_ = false;  // until check_steps() reaches the cursor
   BranchViolations violations_;

@@ -206,12 +206,6 @@ Json source_link(PageSession& session, const Json& /*question*/) {
           {"section", gui::section_about(link.path)}};
 }
 
-// Checks one slice of the steps whose invariants are not checked yet.
-Json check_slice(PageSession& session, const Json& /*question*/) {
-  session.advance_checks();
-  return {{"checking", session.has_pending_checks()}, {"progress", session.pending_checks_text()}};
-}
-
 // Whether the last move of the cursor has outdated the selection "ref".
 Json outdated_selection(PageSession& session, const Json& question) {
   return {{"outdated", session.is_outdated(ref_of(question.at("ref")))}};
@@ -226,8 +220,7 @@ Json panel_menu(PageSession& session, const Json& question) {
   return {{"groups", std::move(groups)}};
 }
 
-constexpr std::array kDebuggerFacts{FactRow{"check", check_slice},
-                                    FactRow{"outdated", outdated_selection},
+constexpr std::array kDebuggerFacts{FactRow{"outdated", outdated_selection},
                                     FactRow{"panel_menu", panel_menu},
                                     FactRow{"source_action", source_action},
                                     FactRow{"source_link", source_link},

@@ -245,6 +245,15 @@ Json stand(PageSession& session, const Json&) {
   return stand_json(session);
 }
 
+// Checks and summarizes one slice of the steps that a long command has left behind.
+Json check_slice(PageSession& session, const Json& /*question*/) {
+  session.advance_checks();
+  if (session.has_pending_checks())
+    return {{"checking", true}, {"progress", session.pending_checks_text()}};
+  // Only a complete summary tells the main event of a long command.
+  return {{"checking", false}, {"told", narration_json(session)}};
+}
+
 // A run that was opened before its program was installed can now show the program's lines.
 Json installed(PageSession& session, const Json&) {
   session.interpreter().tracer().forget_refusal();
@@ -309,6 +318,7 @@ constexpr std::array kActs{
     FactRow{"labs", labs},
     FactRow{"bugs", bugs_answer},
     FactRow{"stand", stand},
+    FactRow{"check", check_slice},
     FactRow{"installed", installed},
     FactRow{"keep", keep},
     FactRow{"file", file},

@@ -68,7 +68,7 @@ class Headline {
     this.isChecking = false;
     at('invariants').title = '';
     if (!state) return;
-    run.stand.checking = false;
+    Object.assign(run.stand, state);
     await Promise.all([this.show(), host.refresh(), timeline.draw()]);
   }
 

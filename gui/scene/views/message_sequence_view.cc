@@ -37,7 +37,7 @@ class SequencePainter {
     const std::size_t known = run_.branch_summary().ranks().size();
     if (!is_indexed(run_.timeline(), scene_.steps) || known < now_) {
       canvas_.empty_state(Rect(Point(), scene_.viewport_size), "Reading the run.",
-                          text("{} of {} are read.", with_commas(known), counted(now_, "step")));
+                          text("Its messages appear once {} are read.", counted(now_, "step")));
       return canvas_.finish({});
     }
     reader_.follow(*scene_.steps);

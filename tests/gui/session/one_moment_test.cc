@@ -154,6 +154,23 @@ TEST(PendingChecks, CatchUpInBoundedSlicesAcrossTimeTravelAndFindWhatOnePassFind
   EXPECT_TRUE(on.checks() == scene::lights_of(at_once, hashes));
 }
 
+TEST(PendingChecks, ALongRunIsSummarizedWithProgressAndNotBeforeItsFirstPicture) {
+  HeadlessController on;
+  on.type("cluster 1|step 33000");
+  while (on.run_deferred()) {
+  }
+  ASSERT_EQ(on.branch_summary().ranks().size(), 1'000U);
+  on.session().interpreter().report(false);
+
+  on.advance_checks(500);
+  on.advance_checks(500);
+
+  EXPECT_EQ(on.pending_checks_text(), "Marking the timeline: 31,000 steps left");
+  finish_background_work(on);
+  EXPECT_EQ(on.branch_summary().ranks().size(), 33'000U);
+  EXPECT_EQ(on.pending_checks_text(), "");
+}
+
 TEST(PendingChecks, WithManyWatchesTheChecksOfAnIdleClusterSayThatTheyWaitForARequest) {
   HeadlessController on;
   on.type("cluster 1|until leader != none|quietly repeat 1001 watch a &|settle");

@@ -83,6 +83,7 @@ void open_run(benchmark::State& state, bool summarizes) {
     check(on.files().open({file}).has_value(), "the saved run opens");
     benchmark::DoNotOptimize(on.checks().size());
     if (summarizes) on.run_deferred();
+    if (summarizes) on.advance_checks(SIZE_MAX);
     check(on.world().digest() == saved.world().digest(), "it opens at the saved step");
     count_run(state, on);
   }

@@ -59,10 +59,16 @@ def is_remaining_time(difference: str) -> bool:
     return re.fullmatch(r"line \d+, `lease timetolive .*`: (.*) \(the simulator: \1\)", without) is not None
 
 
+def is_order_after_stall(difference: str) -> bool:
+    """Returns whether a call without a deadline, which outlasts a long stall together with writes, differs only in its revision."""
+    without = re.sub(r"header: revision: \d+; ", "", difference)
+    return re.fullmatch(r"line \d+, `lease (?:list|keep-alive) .*`: (.*) \(the simulator: \1\)", without) is not None
+
+
 def is_listed(kind: str, seed: int, found: set[str]) -> bool:
     """Returns whether docs/reference/differences.md lists the differences. In a calm script, all follow from the first."""
     if kind == "stalls":
-        return bool(found) and all(map(is_remaining_time, found))
+        return bool(found) and all(is_remaining_time(one) or is_order_after_stall(one) for one in found)
     if kind == "auth":
         return seed in WAITS_FOR_TOKEN and len(found) == 1 and min(found).endswith(TIMEOUT_AFTER_REJECTION)
     lines = {int(match[1]): one for one in sorted(found) if (match := re.match(r"line (\d+)", one))}

@@ -1,7 +1,8 @@
 """Generates scripts that send requests while a member is stalled, or just after an election.
 
 No request's deadline is near the end of a stall, and the requests that outlast a stall are all reads or all writes.
-Otherwise Go's scheduler would decide their responses. model_oracle.py plays the scripts.
+Otherwise Go's scheduler would decide their responses. The exceptions are `lease list` and a renewal, to which etcdctl
+gives no deadline. model_oracle.py plays the scripts.
 """
 
 import random

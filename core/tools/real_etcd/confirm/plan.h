@@ -52,7 +52,8 @@ struct SendRequest {
   client::BeginCall command;
   std::vector<std::uint32_t> members = {};  // that receive the request
   bool is_background = false;
-  Nanos timeout = {};  // the simulated client's
+  Nanos timeout = {};      // the simulated client's
+  bool is_stream = false;  // as in client::CallPlan
   std::optional<rpc::Response> model_response = {};
   ClientRoute route = {};
 };

@@ -187,6 +187,7 @@ void Planner::collect_answers() {
     }
     if (!done->each && done->via != 0) step.members = {done->via};
     prefer_endpoint(step.route.endpoints, done->via);
+    step.is_stream = done->plan.is_stream;
     if (!done->answer->error) step.model_response = done->answer->response;
     return true;
   });

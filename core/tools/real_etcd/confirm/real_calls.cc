@@ -55,8 +55,9 @@ void RealCalls::start(const real::SendRequest& step, const rpc::Request& request
     sender->cluster().begin_call_of(step.client);
     const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
     for (const std::uint32_t no : step.members) {
-      out.replies.push_back(step.command.each ? sender->call_member(no, *own, model, step.timeout)
-                                              : sender->call(*own, model, step.timeout, stop));
+      out.replies.push_back(step.command.each
+                                ? sender->call_member(no, *own, model, step.timeout)
+                                : sender->call(*own, model, step.timeout, stop, step.is_stream));
     }
     out.returned = steady_time();
     out.token_rejections = sender->cluster().token_rejections();

@@ -27,17 +27,19 @@ bool has_lost_connection(const CallReply& reply) {
   return reply.code == kGrpcUnavailable && !reply.message.starts_with("etcdserver: ");
 }
 
-bool is_sent_again(const rpc::Request& request, const CallReply& reply, std::size_t endpoints) {
+bool is_sent_again(const rpc::Request& request, const CallReply& reply, std::size_t endpoints,
+                   bool is_stream) {
   // A deadline that is not the client's own comes from a member that has found no leader, and proposed nothing.
   if (was_never_sent(reply) || reply.code == kGrpcDeadlineExceeded) return true;
   if (reply.message == wire_text(Errc::NotForLearner)) return endpoints > 1;
+  if (is_stream && !has_lost_connection(reply)) return false;
   return reply.code == kGrpcUnavailable && client::is_repeatable(request);
 }
 
 }  // namespace
 
 CallReply RealClient::call(const rpc::Request& request, const rpc::Response* model, Nanos timeout,
-                           const std::stop_token& stop) {
+                           const std::stop_token& stop, bool is_stream) {
   const Nanos deadline = steady_time() + timeout.value();
   CallReply reply = deadline_reply();
   std::uint32_t attempts = 0;
@@ -48,7 +50,7 @@ CallReply RealClient::call(const rpc::Request& request, const rpc::Response* mod
     if (member == 0) return false;
     cluster_.set_time_limit(Nanos(deadline - steady_time()));
     reply = cluster_.exchange(member, login_, request, model);
-    if (!is_sent_again(request, reply, endpoints_.size())) return true;
+    if (!is_sent_again(request, reply, endpoints_.size(), is_stream)) return true;
     endpoints_.move_on();
     return !was_never_sent(reply) && ++attempts == client::kMaxAttempts;
   });

@@ -25,9 +25,10 @@ class RealClient {
 
   MirroredCluster& cluster() { return cluster_; }
 
-  // `model` is the simulator's response, from which a lease takes its ID. It may be null.
+  // `model` is the simulator's response, from which a lease takes its ID. It may be null. On a stream, an
+  // error that the member sends is final.
   Reply call(const rpc::Request& request, const rpc::Response* model, Nanos timeout,
-             const std::stop_token& stop);
+             const std::stop_token& stop, bool is_stream = false);
   // For a command such as `endpoint status`, which asks each of its members once.
   Reply call_member(std::uint32_t member, const rpc::Request& request, const rpc::Response* model,
                     Nanos timeout);

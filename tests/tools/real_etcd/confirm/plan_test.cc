@@ -47,6 +47,19 @@ TEST(Plan, ACrashPointIsArmedBeforeTheRequestThatLeadsToIt) {
   EXPECT_EQ(plan->failpoints.at("defragBeforeCopy"), 5U);
 }
 
+TEST(Plan, EtcdctlsSingleRenewalIsAStreamWhoseErrorIsFinal) {
+  const auto plan = planned(
+      "cluster 1\nlease grant 60\netcdctl lease keep-alive --once L1\nexpect n1.status == up\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  std::vector<bool> are_streams;
+  for (const real::Step& step : plan->steps) {
+    if (const auto* call = get_if<real::SendRequest>(&step.what))
+      are_streams.push_back(call->is_stream);
+  }
+  EXPECT_THAT(are_streams, ElementsAre(false, true));
+}
+
 TEST(Plan, AFailedLoginIsTheResponseOfACallToEachEndpoint) {
   const auto plan = planned(
       "cluster 1\nuser add root:pw\nauth enable\ndefrag --user=root:wrong\nexpect n1.status == "

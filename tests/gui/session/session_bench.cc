@@ -129,6 +129,43 @@ void map_put(benchmark::State& state, MapWork work) {
   }
 }
 
+// Whether no row has an untried stretch of more than an eighth of its width.
+bool is_filled_coarsely(const ScenarioPanels& panels) {
+  const auto is_wide_gap = [&](const outcomes::Band& band) {
+    return band.outcome.verdict == outcomes::CellVerdict::Untried &&
+           (band.last - band.first + 1) * 8 > panels.map_model().moments.size();
+  };
+  return std::ranges::none_of(panels.map_model().rows, [&](const outcomes::MapRow& row) {
+    return std::ranges::any_of(row.bands, is_wide_gap);
+  });
+}
+
+// The arguments are the numbers of members and of keep-alives.
+void map_coarsely(benchmark::State& state) {
+  BenchController on;
+  on.must(text("cluster {}", state.range(0)));
+  on.must("settle");
+  for (std::int64_t no = 1; no <= state.range(1); ++no) {
+    on.must("lease grant 6");
+    on.must(text("lease keep-alive L{} &", no));
+  }
+  on.must("put a 1");
+  ScenarioPanels& panels = on.scenario_panels();
+  for ([[maybe_unused]] auto turn : state) {
+    panels.apply("outcomes open");
+    panels.advance();
+    while (!is_filled_coarsely(panels)) panels.advance();
+  }
+  check(!panels.map_model().rows.empty(), "the map has rows");
+  state.SetLabel(panels.map_model().subject + ": " + panels.map_model().coverage);
+}
+
+BENCHMARK(map_coarsely)
+    ->Args({3, 0})
+    ->Args({9, 0})
+    ->Args({3, 20})
+    ->Unit(benchmark::kMillisecond)
+    ->Iterations(1);
 BENCHMARK_CAPTURE(map_put, first_bands, MapWork::FirstBands)
     ->Unit(benchmark::kMillisecond)
     ->Iterations(3);

@@ -56,7 +56,7 @@ Result<Command> with_input(SourceLine source, const std::string& input) {
 
 std::optional<InputRefusal> refusal_of_input(const ShellCommand& command) {
   constexpr int kInvalidInput = 3;
-  constexpr int kBadArguments = 128;
+  constexpr int kWrongUse = 128;
   if (!command.line || !command.input || Scanner(*command.line).peek() != "etcdctl")
     return std::nullopt;
   if (block_of(*command.line) == Block::Txn && !has_whole_txn(*command.input)) {
@@ -69,7 +69,7 @@ std::optional<InputRefusal> refusal_of_input(const ShellCommand& command) {
   const CommandRow* row = row_of(*command.line);
   if (row == nullptr || row->name != "put" || !command.input->empty()) return std::nullopt;
   return InputRefusal{"Error: put command needs 1 argument and input from stdin or 2 arguments\n",
-                      "", kBadArguments};
+                      "", kWrongUse};
 }
 
 SourceLine block_line(Block block, SourceLine typed) {

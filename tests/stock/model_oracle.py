@@ -60,7 +60,7 @@ def is_remaining_time(difference: str) -> bool:
 
 
 def is_order_after_stall(difference: str) -> bool:
-    """Returns whether a call without a deadline, which outlasts a long stall together with writes, differs only in its revision."""
+    """Returns whether a call that has outlasted a long stall together with writes differs only in its revision."""
     without = re.sub(r"header: revision: \d+; ", "", difference)
     return re.fullmatch(r"line \d+, `lease (?:list|keep-alive) .*`: (.*) \(the simulator: \1\)", without) is not None
 

@@ -459,7 +459,8 @@ TEST_F(ScenarioPanelsTest, ALongScriptShowsItsBeginningWhileItOpens) {
   ASSERT_THAT(on.preview_lengths, ::testing::SizeIs(1));
   EXPECT_LT(on.preview_lengths.front(), on.branch().length());
   EXPECT_THAT(on.run_names(), ElementsAre("long.crank"));
-  EXPECT_FALSE(on.has_pending_checks());
+  // Its invariants were checked while it was played.
+  EXPECT_THAT(on.pending_checks_text(), ::testing::StartsWith("Marking the timeline: "));
   EXPECT_THAT(rows().back().result, HasSubstr("500 requests"));
 }
 

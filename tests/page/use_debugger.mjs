@@ -132,6 +132,18 @@ async function reopenAForm() {
   await page.click('#form button', 'Cancel');
 }
 
+async function markALongRun() {
+  await page.ask(`window.titles = [];
+    new MutationObserver(() => titles.push(at('invariants').title)).observe(at('invariants'), { attributeFilter: ['title'] })`);
+  await page.type('step 40000');
+  await page.until('titles.length > 0 && at("invariants").title === ""');
+  const counts = new Set(await page.ask('titles.filter((one) => one.endsWith(" steps left"))'));
+  assert.ok(counts.size > 100, `the progress showed ${counts.size} counts`);
+  const end = await step();
+  await page.click('#back');
+  assert.ok(await step() < end);
+}
+
 async function refuseBadLinks() {
   for (const [fragment, sentence] of [['do=save+course.json', 'may only set breakpoints'], ['run=abc', 'damaged']]) {
     await page.ask(`location.hash = '${fragment}'`);
@@ -148,6 +160,7 @@ try {
   await armACrash();
   await reloadAndGoBack();
   await keepAddressWhileLeaving();
+  await markALongRun();
   await usePhone();
   await openOldLinks();
   await refuseBadLinks();

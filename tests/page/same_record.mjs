@@ -40,7 +40,7 @@ function playInTerminal(name, parts, file) {
   for (const [last, { violation }] of parts.entries()) {
     if (!violation && last < parts.length - 1) continue;
     const input = `${parts.slice(first, last + 1).flatMap(({ typed }) => typed).join('\n')}\n`;
-    const { status, stderr } = spawnSync(resolve(orrery), ['lab', name, '--part', first + 1, '--record', file], { input, encoding: 'utf8', env });
+    const { status, stderr } = spawnSync(resolve(orrery), ['lab', name, '--part', first + 1, '--record', file], { input, encoding: 'utf8', env, cwd: folder });
     assert.deepEqual([status, stderr.replace(/^orrery: console:\d+:1: /, '').trim()], [violation ? 1 : 0, violation], name);
     first = last + 1;
   }

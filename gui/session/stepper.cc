@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "explain/narration/step_granularity.h"
 #include "gui/session/controller.h"
+#include "script/scenario/scenario.h"
 
 namespace orrery::gui {
 

@@ -24,7 +24,7 @@ page_packages=(
 test_library_packages=(libgtest-dev libgmock-dev libbenchmark-dev)
 test_packages=(
   "${test_library_packages[@]}"
-  clang-format-19 valgrind git python3 parallel
+  clang-format-22 valgrind git python3 parallel
   xvfb xdotool curl iproute2 nftables python3-etcd3 python3-etcd3gw python3-pytest
 )
 # For the one-node cluster that tests the Slurm recipe.

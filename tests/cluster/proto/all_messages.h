@@ -25,10 +25,7 @@ void for_each_message(Visit visit) {
       Named<walpb::Metadata>{"walpb.Metadata"}, Named<snappb::Snapshot>{"snappb.Snapshot"},
       Named<mvccpb::KeyValue>{"mvccpb.KeyValue"}, Named<mvccpb::Event>{"mvccpb.Event"});
   const auto rpcs = [&](auto... messages) { (visit(messages), ...); };
-#define ORRERY_RPC(message)  \
-  Named<rpc::message> {      \
-    "etcdserverpb." #message \
-  }
+#define ORRERY_RPC(message) Named<rpc::message>{"etcdserverpb." #message}
   rpcs(ORRERY_RPC(ResponseHeader), ORRERY_RPC(RangeRequest), ORRERY_RPC(RangeResponse),
        ORRERY_RPC(PutRequest), ORRERY_RPC(PutResponse), ORRERY_RPC(DeleteRangeRequest),
        ORRERY_RPC(DeleteRangeResponse), ORRERY_RPC(TxnRequest), ORRERY_RPC(TxnResponse),

@@ -4,15 +4,15 @@ set(folders
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   sim/model sim/client sim/external_node sim sim/linearizability sim/invariants
-  debugger/explain/narration debugger/explain/trace debugger/explain/narration/why debugger/explain/result
-  debugger/explain/question debugger/explain
-  debugger/code_outline debugger/plain_code debugger/flow debugger
-  debugger/script/rule_catalog debugger/script/language debugger/script/etcdctl debugger/script/console
+  debugger/narration debugger/trace debugger/trace/result debugger/flow
+  debugger/why/steps debugger/why/question debugger/replay debugger/why
+  debugger/code_outline debugger/plain_code debugger
+  debugger/script/rule_catalog debugger/script/language debugger/script/etcdctl debugger/script
   debugger/script/scenario
   tools/own_raft/raft_script tools/real_etcd/diagnose tools/real_etcd/robustness debugger/exporter
   tools/search/outcomes tools/search/fuzz
   tools/api
-  tools/platform debugger/anonymize debugger/session tools/course/bug_catalog tools/course
+  debugger/anonymize tools/platform tools/session tools/course/bug_catalog tools/course
   tools/serve tools/serve/etcd
   tools/own_raft/node_runner tools/real_etcd/importer tools/real_etcd/mirror tools/real_etcd/confirm
   tools/course/function_grader tools/course/raft_grader tools/course/gradebook tools/course/authoring
@@ -37,8 +37,8 @@ endforeach()
 # The server stays apart, because users edit the member, and a first edit recompiles the rest of its unit.
 orrery_merge(proto raft disk wal backend mvcc datadir lease auth v2watch compat INTO watch)
 orrery_merge(model client external_node sim linearizability INTO invariants)
-orrery_merge(narration trace why result question INTO explain)
-orrery_merge(flow debugger rule_catalog plain_code code_outline language etcdctl INTO console)
+orrery_merge(narration trace result flow step_why question replay INTO why)
+orrery_merge(debugger rule_catalog plain_code code_outline language etcdctl INTO console)
 orrery_merge(scenario outcomes INTO fuzz)
 orrery_merge(diagnose robustness exporter anonymize node_runner importer bug_catalog file_session course raft_grader INTO function_grader)
 orrery_merge(net_json INTO net_server)

@@ -34,7 +34,7 @@ if(NOT ORRERY_TEST_PYTHON)
 endif()
 
 set(folders
-  debugger/explain/narration debugger/explain/trace debugger/explain/question debugger/explain
+  debugger/narration debugger/trace debugger/why/question debugger/why
   debugger/script/etcdctl debugger/script/language debugger/script/console debugger
   tools/search/fuzz tools/search/outcomes tools/api tools/platform tools/serve tools/serve/etcd tools/own_raft/node_runner
   tools/course tools/course/function_grader tools/cli tools/cli/confirm

@@ -44,7 +44,7 @@ row stage_mutants full - "a mutant of a project's solution fails the stage that 
 row tutorial full - "docs/contributing/change-orrery.md works word for word in a fresh clone" "$root/tests/projects/follow_tutorial.py"
 row slurm full - "the Slurm recipe for fuzzing runs on a private one-node cluster" "$root/tests/tools/cli/fuzz_recipes.py" "$orrery" slurm
 row truth nightly - "answers of Why? about random runs have no sentence that the recorded states contradict" \
-  sample --runs "$root/tests/debugger/explain/truth/check.py" "$orrery"
+  sample --runs "$root/tests/debugger/why/truth/check.py" "$orrery"
 row search nightly - "finds of the search have their symptom and lack it in a control" \
   sample --count "$root/tests/tools/search/outcomes/search_check.py" "$orrery" controls
 row meaning nightly - "300 generated scenarios give the same results in a script, a lab, the prompt, the C++ API and --control" \

@@ -1,4 +1,4 @@
-# An add-on registers itself before main() (core/debugger/session/add_ons.h). Nothing refers to its registration, so
+# An add-on registers itself before main() (core/tools/session/add_ons.h). Nothing refers to its registration, so
 # the linker would leave it out of an archive. It is therefore an object, which goes into every program that links the
 # library that it extends.
 

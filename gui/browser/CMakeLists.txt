@@ -2,7 +2,7 @@ enable_language(C)
 
 # The core as a module for browsers: gui/browser/REQUESTS.md says what it can be asked.
 set(lab ${PROJECT_SOURCE_DIR}/core/tools/course)
-set(session ${PROJECT_SOURCE_DIR}/core/debugger/session)
+set(session ${PROJECT_SOURCE_DIR}/core/tools/session)
 file(GLOB catalog CONFIGURE_DEPENDS ${lab}/bug_catalog/*.cc)
 orrery_library(page_lab SOURCES
   ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/script_output_format.cc ${session}/script_player.cc

@@ -30,7 +30,7 @@
 #include "platform/files.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/user_directories.h"
-#include "script/console/runs/changed_core.h"
+#include "script/runs/changed_core.h"
 #include "window_icon.h"
 
 namespace orrery::gui {

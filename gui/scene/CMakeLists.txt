@@ -49,7 +49,7 @@ orrery_library(scene SOURCES
   diagram/band_places.cc
   source/last_student_call.cc
   debugger/compaction_bar.cc debugger/compaction_progress.cc views/previews.cc views/slide_view.cc
-  USES sim invariants narration explain console outcomes)
+  USES sim invariants narration why console outcomes)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
 
 if(ORRERY_ADD_ONS AND NOT ORRERY_PAGE)

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "gui/scene/actions/failpoint_options.h"
 #include "gui/session/controller.h"
-#include "script/console/fault_actions.h"
+#include "script/faults/fault_actions.h"
 #include "sim/fault_repairs.h"
 
 namespace orrery::gui {

@@ -4,17 +4,17 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/link_evidence.h"
 #include "gui/scene/why/why_topic.h"
 #include "gui/session/controller.h"
 #include "gui/session/line_wording.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/debugger/program_links.h"
-#include "script/console/runs/hidden_passwords.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/hidden_passwords.h"
+#include "script/runs/run_file.h"
 #include "script/scenario/line_replays.h"
 #include "sim/invariants/run_invariants.h"
+#include "why/link_evidence.h"
 
 namespace orrery::gui {
 namespace {

@@ -27,11 +27,11 @@
 #include <string_view>
 #include <vector>
 
-#include "explain/why_job.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/why/why_model.h"
 #include "gui/session/status_text.h"
-#include "script/console/runs/saved_run.h"
+#include "script/runs/saved_run.h"
+#include "why/why_job.h"
 
 namespace orrery::gui {
 

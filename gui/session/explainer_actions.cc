@@ -4,7 +4,6 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/program_failure.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/mark_keeper.h"
@@ -12,6 +11,7 @@
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/show/program_tracer.h"
+#include "why/program_failure.h"
 
 namespace orrery::gui {
 namespace {

@@ -2,9 +2,9 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "script/console/password_hashing.h"
+#include "narration/key_and_entry_format.h"
 #include "script/console/syntax/parser.h"
+#include "script/requests/password_hashing.h"
 #include "search/outcomes/fault_kinds.h"
 #include "search/outcomes/moment_words.h"
 

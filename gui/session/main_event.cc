@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "explain/narration/change_log.h"
+#include "narration/change_log.h"
 
 namespace orrery::gui {
 namespace {

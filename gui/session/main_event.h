@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "explain/narration/branch_summary.h"
+#include "narration/branch_summary.h"
 
 namespace orrery::gui {
 

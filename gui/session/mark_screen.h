@@ -1,4 +1,4 @@
-// Turns what is on the screen into the texts that a mark keeps, and back. core/debugger/script/console/runs/FORMAT.md
+// Turns what is on the screen into the texts that a mark keeps, and back. core/debugger/script/runs/FORMAT.md
 // describes them. A part that cannot be read is left out, so that a mark always opens.
 #pragma once
 

@@ -3,9 +3,6 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/change_log.h"
-#include "explain/narration/lock_holders.h"
-#include "explain/result/client_harm.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
@@ -15,8 +12,11 @@
 #include "gui/session/scenario_panels.h"
 #include "gui/session/view_steps.h"
 #include "gui/session/waiting.h"
+#include "narration/change_log.h"
+#include "narration/lock_holders.h"
 #include "script/console/debugger/line_session.h"
 #include "sim/world_lookups.h"
+#include "trace/result/client_harm.h"
 
 namespace orrery::gui {
 

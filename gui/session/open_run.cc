@@ -4,8 +4,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/narration.h"
-#include "script/console/runs/debugger_setup.h"
+#include "narration/narration.h"
+#include "script/runs/debugger_setup.h"
 
 namespace orrery::gui {
 

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "gui/session/lesson.h"
-#include "script/console/runs/incremental_save.h"
-#include "script/console/runs/saved_run.h"
+#include "script/runs/incremental_save.h"
+#include "script/runs/saved_run.h"
 #include "session/file_session.h"
 
 namespace orrery::gui {

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "base/strings/split.h"
-#include "explain/narration/state_change.h"
-#include "explain/narration/step_granularity.h"
 #include "gui/session/step_preview.h"
+#include "narration/state_change.h"
+#include "narration/step_granularity.h"
 
 namespace orrery::gui {
 namespace {

@@ -11,7 +11,7 @@
 #include <map>
 #include <string_view>
 
-#include "explain/narration/narration.h"
+#include "narration/narration.h"
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 

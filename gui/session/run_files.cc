@@ -15,8 +15,8 @@
 #include "gui/session/saved_view.h"
 #include "gui/session/scenario_panels.h"
 #include "platform/files.h"
-#include "script/console/runs/run_in_html.h"
 #include "script/console/syntax/parser.h"
+#include "script/runs/run_in_html.h"
 #include "script/scenario/script_lines.h"
 #include "session/add_ons.h"
 

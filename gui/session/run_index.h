@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "explain/narration/branch_summary.h"
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/queries/metric_samples.h"
 #include "gui/scene/queries/step_index.h"
 #include "gui/scene/requests/request_facts.h"
 #include "gui/session/branch_violations.h"
+#include "narration/branch_summary.h"
 
 namespace orrery::gui {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/runs/debugger_setup.h"
+#include "script/runs/debugger_setup.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/intervention.h"
-#include "explain/narration/narration.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "gui/session/saved_view.h"
+#include "narration/narration.h"
+#include "replay/intervention.h"
 #include "sim/student_function.h"
 
 namespace orrery::gui {

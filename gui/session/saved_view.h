@@ -1,5 +1,5 @@
 // Writes the `view` lines of a run, and shows the same again when it is opened or the user returns to it: the headline,
-// the answer of Why? and side by side. core/debugger/script/console/runs/FORMAT.md lists the lines. They name things,
+// the answer of Why? and side by side. core/debugger/script/runs/FORMAT.md lists the lines. They name things,
 // and none of their text is executed.
 #pragma once
 

@@ -6,15 +6,15 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/lock_holders.h"
 #include "gui/scene/actions/line_forms.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/requests/request_facts.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
-#include "script/console/password_hashing.h"
+#include "narration/lock_holders.h"
 #include "script/language/text/scanner.h"
+#include "script/requests/password_hashing.h"
 #include "script/scenario/pasted_lines.h"
 
 namespace orrery::gui {

@@ -9,9 +9,9 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/invariant_text.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "narration/invariant_text.h"
 #include "script/language/text/duration.h"
 #include "search/outcomes/goal.h"
 

@@ -4,13 +4,13 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "explain/checked_world.h"
-#include "explain/client_difference.h"
-#include "explain/intervention.h"
-#include "explain/narration/invariant_text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/why/why_model.h"
 #include "gui/session/controller.h"
+#include "narration/invariant_text.h"
+#include "replay/checked_world.h"
+#include "replay/client_difference.h"
+#include "replay/intervention.h"
 #include "sim/branches.h"
 #include "sim/world_lookups.h"
 

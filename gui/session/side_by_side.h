@@ -8,11 +8,11 @@
 #include <string>
 #include <utility>
 
-#include "explain/counterfactual.h"
 #include "gui/scene/queries/step_index.h"
 #include "gui/scene/requests/request_facts.h"
 #include "gui/scene/views/side_by_side_view.h"
 #include "script/console/violation_log.h"
+#include "why/counterfactual.h"
 
 namespace orrery::gui {
 

@@ -1,15 +1,15 @@
 #include "gui/session/status_text.h"
 
 #include "base/text.h"
-#include "explain/narration/change_log.h"
-#include "explain/short_answer.h"
 #include "gui/scene/changes/change_text.h"
 #include "gui/scene/comparisons/comparison_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "narration/change_log.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
+#include "why/short_answer.h"
 
 namespace orrery::gui {
 namespace {

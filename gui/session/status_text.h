@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "course/lesson/task_state.h"
-#include "explain/narration/branch_summary.h"
-#include "explain/narration/evidence.h"
+#include "narration/branch_summary.h"
+#include "narration/evidence.h"
 #include "script/console/command_outcome.h"
 
 namespace orrery::scene {

@@ -2,8 +2,8 @@
 
 #include <optional>
 
-#include "explain/narration/state_change.h"
 #include "gui/session/step_preview.h"
+#include "narration/state_change.h"
 
 namespace orrery::gui {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <cstddef>
 
-#include "explain/narration/branch_summary.h"
-#include "explain/narration/step_granularity.h"
+#include "narration/branch_summary.h"
+#include "narration/step_granularity.h"
 #include "sim/timeline.h"
 
 namespace orrery::gui {

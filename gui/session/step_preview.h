@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "base/assert.h"
-#include "explain/narration/step_granularity.h"
+#include "narration/step_granularity.h"
 #include "sim/branches.h"
 #include "sim/replay.h"
 

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/step_granularity.h"
 #include "gui/session/controller.h"
+#include "narration/step_granularity.h"
 #include "script/scenario/scenario.h"
 
 namespace orrery::gui {

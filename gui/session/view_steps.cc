@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <tuple>
 
-#include "explain/narration/entry_durability.h"
-#include "explain/narration/step_context.h"
 #include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/session/step_preview.h"
+#include "narration/entry_durability.h"
+#include "narration/step_context.h"
 
 namespace orrery::gui {
 namespace {

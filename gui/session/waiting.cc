@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "explain/narration/watcher_owners.h"
 #include "gui/scene/cluster/fault_lines.h"
+#include "narration/watcher_owners.h"
 #include "script/language/text/scanner.h"
 #include "sim/world_lookups.h"
 

@@ -6,11 +6,11 @@
 #include <benchmark/benchmark.h>
 
 #include "base/text.h"
-#include "explain/why_job.h"
 #include "script/console/debugger/question_reading.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/script.h"
 #include "source_dir.h"
+#include "why/why_job.h"
 
 namespace orrery::explain {
 namespace {

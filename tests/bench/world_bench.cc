@@ -5,11 +5,11 @@
 #include <benchmark/benchmark.h>
 
 #include "base/text.h"
-#include "explain/trace/event_filter.h"
-#include "explain/trace/request_trace.h"
 #include "sim/timeline.h"
 #include "sim/world.h"
 #include "tests/sim/cluster.h"
+#include "trace/event_filter.h"
+#include "trace/request_trace.h"
 
 namespace orrery::sim {
 namespace {

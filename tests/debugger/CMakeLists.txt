@@ -1,1 +1,1 @@
-orrery_test(stepping SOURCES stepping_test.cc flow/random_stepping_test.cc explain/narration/wild.cc USES console flow fuzz)
+orrery_test(stepping SOURCES stepping_test.cc flow/random_stepping_test.cc narration/wild.cc USES console flow fuzz)

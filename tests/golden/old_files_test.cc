@@ -8,8 +8,8 @@
 #include "base/orrery_version.h"
 #include "course/grade.h"
 #include "platform/files.h"
-#include "script/console/runs/changed_core.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/changed_core.h"
+#include "script/runs/run_file.h"
 #include "source_dir.h"
 #include "tests/golden/pinned_digests.h"
 

@@ -7,8 +7,8 @@
 
 #include "mvcc/compat_switches.h"
 #include "platform/files.h"
-#include "script/console/runs/changed_core.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/changed_core.h"
+#include "script/runs/run_file.h"
 #include "source_dir.h"
 
 namespace orrery {

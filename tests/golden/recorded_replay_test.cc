@@ -8,7 +8,7 @@
 
 #include "base/probes/recording.h"
 #include "platform/files.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "source_dir.h"
 #include "tests/golden/pinned_digests.h"
 

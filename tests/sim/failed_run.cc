@@ -4,8 +4,8 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "script/console/client_submission.h"
-#include "script/console/runs/run_file.h"
+#include "script/requests/client_submission.h"
+#include "script/runs/run_file.h"
 #include "tests/saved_failure.h"
 
 namespace orrery::sim::testing {

@@ -8,7 +8,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "source_dir.h"
 #include "tests/sim/random_run.h"
 

@@ -148,7 +148,7 @@ TEST(SourceRules, SimulationCodeHasNoMutableStaticOrGlobalVariable) {
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core") || outside_the_world(file) || is_recorder_slot(file))
       continue;
-    if (file.path == "core/debugger/session/add_ons.cc") continue;  // constant once main() begins
+    if (file.path == "core/tools/session/add_ons.cc") continue;  // constant once main() begins
     for (std::size_t i = 0; i < file.code.size(); ++i) {
       const std::string& line = file.code[i];
       if (has_word(line, "const") || has_word(line, "constexpr")) continue;
@@ -210,6 +210,18 @@ std::optional<std::size_t> layer_of(const std::vector<std::string>& order, std::
   return found;
 }
 
+TEST(SourceRules, TheDebuggerIsBelowAllTools) {
+  static const std::regex include(R"inc(^#include "(\w+/[\w./]+)")inc");
+  for (const File& file : files()) {
+    if (!file.is_code() || !file.in("core/debugger")) continue;
+    for (std::size_t i = 0; i < file.lines.size(); ++i) {
+      std::smatch match;
+      if (!std::regex_search(file.lines[i], match, include)) continue;
+      EXPECT_FALSE(resolve_include(match[1]).starts_with("core/tools/")) << place(file, i);
+    }
+  }
+}
+
 TEST(SourceRules, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
   const std::vector<std::string> order = folder_order();
   static const std::regex include(R"inc(^#include "(\w+/[\w./]+)")inc");
@@ -246,17 +258,19 @@ TEST(SourceRules, TheDebuggerIncludesNoAddOn) {
       std::smatch match;
       if (!std::regex_search(file.lines[i], match, include)) continue;
       EXPECT_FALSE(is_of_add_on(resolve_include(match[1])))
-          << place(file, i) << ": let the add-on register this in core/debugger/session/add_ons.h";
+          << place(file, i) << ": let the add-on register this in core/tools/session/add_ons.h";
     }
   }
 }
 
 // Some subfolders count as part of their parent: a member holds its lanes and each lane works on the member, and
-// likewise a client holds its layers, and the interpreter holds the debugger's breakpoints and pins. A module's
-// `support` is what a reader may skip.
+// likewise a client holds its layers, and the interpreter holds the debugger's breakpoints and a lab's question.
+// A module's `support` is what a reader may skip.
 std::string whole_of(const std::string& folder) {
   if (folder.ends_with("/support")) return folder.substr(0, folder.rfind('/'));
-  if (folder == "core/debugger/script/console/debugger") return "core/debugger/script/console";
+  if (folder == "core/debugger/script/console/debugger" || folder == "core/debugger/script/labs") {
+    return "core/debugger/script/console";
+  }
   if (folder.starts_with("core/sim/client/")) return "core/sim/client";
   return folder.starts_with("core/cluster/server/") ? "core/cluster/server" : folder;
 }
@@ -305,8 +319,7 @@ TEST(SourceRules, TheWebAppsSourceListNamesExistingFiles) {
   std::size_t count = 0;
   for (const std::string& line : build->lines) {
     for (std::sregex_iterator one(line.begin(), line.end(), named), end; one != end; ++one) {
-      const std::string folder =
-          (*one)[1] == "lab" ? "core/tools/course/" : "core/debugger/session/";
+      const std::string folder = (*one)[1] == "lab" ? "core/tools/course/" : "core/tools/session/";
       EXPECT_TRUE(exists(folder + (*one)[2].str())) << (*one)[0];
       ++count;
     }
@@ -314,7 +327,7 @@ TEST(SourceRules, TheWebAppsSourceListNamesExistingFiles) {
   EXPECT_GT(count, 0U);
 }
 
-TEST(SourceRules, OnlyCoreNetIncludesLibprotobuf) {
+TEST(SourceRules, OnlyTheServerIncludesLibprotobuf) {
   static const std::regex theirs(R"(^#include .*(\.pb\.h|google/protobuf))");
   for (const File& file : files()) {
     const bool is_ours = file.in("core") || file.in("gui");

@@ -61,9 +61,14 @@ TEST(Documents, FileAndSymbolPointersAreValid) {
   });
 }
 
-// A folder is listed in the nearest MAP.md above it. Three small layers share the page of their main user.
+// A folder is listed in the nearest MAP.md above it. Small layers share the page of their main user.
 std::string map_page_of(const std::string& folder) {
   if (folder.starts_with("core/base")) return "core/cluster/MAP.md";
+  if (folder.starts_with("core/tools/session")) return "core/debugger/MAP.md";
+  for (const char* layer : {"narration", "trace", "replay"}) {
+    if (folder.starts_with(std::string("core/debugger/") + layer))
+      return "core/debugger/why/MAP.md";
+  }
   if (folder.starts_with("core/tools/api")) return "core/debugger/script/MAP.md";
   if (folder.starts_with("core/tools/platform")) return "core/tools/serve/MAP.md";
   fs::path above = folder;

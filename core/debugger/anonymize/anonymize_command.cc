@@ -7,11 +7,11 @@
 #include "anonymize/message_fields.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/client_submission.h"
-#include "script/console/password_hashing.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/txn_text.h"
+#include "script/requests/client_submission.h"
+#include "script/requests/password_hashing.h"
 #include "sim/hash_label.h"
 
 namespace orrery::anonymize {

@@ -8,8 +8,8 @@
 #include "anonymize/message_fields.h"
 #include "auth/certificate_user.h"
 #include "base/text.h"
-#include "script/console/client_submission.h"
-#include "script/console/runs/run_file.h"
+#include "script/requests/client_submission.h"
+#include "script/runs/run_file.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::anonymize {

@@ -11,9 +11,9 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/help.h"
+#include "script/runs/run_file.h"
 
 namespace orrery::anonymize {
 namespace {

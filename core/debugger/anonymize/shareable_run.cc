@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "anonymize/anonymize_run.h"
-#include "script/console/runs/hidden_passwords.h"
+#include "script/runs/hidden_passwords.h"
 
 namespace orrery::anonymize {
 

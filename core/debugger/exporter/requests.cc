@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "exporter/csv.h"
+#include "narration/key_and_entry_format.h"
 #include "sim/client/external_clients.h"
 #include "sim/world_lookups.h"
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "explain/narration/step_context.h"
+#include "narration/step_context.h"
 #include "sim/replay.h"
 
 namespace orrery::exporter {

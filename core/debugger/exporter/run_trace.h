@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/progress_callback.h"
-#include "explain/narration/narration.h"
+#include "narration/narration.h"
 #include "server/simulator/packet.h"
 #include "sim/timeline.h"
 

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "base/text.h"
-#include "explain/narration/branch_summary.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "exporter/csv.h"
 #include "mvcc/revision.h"
+#include "narration/branch_summary.h"
+#include "narration/key_and_entry_format.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 #include "sim/invariants/member_status.h"

@@ -4,8 +4,8 @@
 #include <tuple>
 #include <utility>
 
-#include "explain/trace/backward_search.h"
 #include "sim/world_lookups.h"
+#include "trace/backward_search.h"
 
 namespace orrery::flow {
 namespace {

@@ -5,10 +5,10 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/trace/blocker.h"
-#include "explain/trace/request_text.h"
+#include "narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
+#include "trace/blocker.h"
+#include "trace/request_text.h"
 
 namespace orrery::flow {
 namespace {

@@ -6,9 +6,9 @@
 
 #include "base/text.h"
 #include "debugger/flow/queues.h"
-#include "explain/narration/plain_names.h"
-#include "explain/trace/blocker.h"
-#include "explain/trace/step_event.h"
+#include "narration/plain_names.h"
+#include "trace/blocker.h"
+#include "trace/step_event.h"
 
 namespace orrery::flow {
 namespace {

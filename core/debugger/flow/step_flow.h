@@ -8,7 +8,7 @@
 
 #include "debugger/flow/goroutines.h"
 #include "debugger/flow/queues.h"
-#include "explain/trace/step_subject.h"
+#include "trace/step_subject.h"
 
 namespace orrery::flow {
 

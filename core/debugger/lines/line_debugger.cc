@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "base/text.h"
-#include "explain/narration/condition_text.h"
+#include "narration/condition_text.h"
 
 namespace orrery::debugger {
 namespace {

@@ -9,7 +9,7 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "debugger/source/source_lookup.h"
-#include "explain/trace/step_work.h"
+#include "trace/step_work.h"
 
 namespace orrery::debugger {
 

@@ -30,7 +30,7 @@ struct TracedCall {
   std::vector<std::uint32_t> callees = {};
   std::optional<StopIndex> called_at = {};
   std::optional<std::uint32_t> result = {};  // a value of the recording
-  bool is_bookkeeping = false;  // it, or one of its callers (explain/trace/step_work.h)
+  bool is_bookkeeping = false;               // it, or one of its callers (trace/step_work.h)
 };
 
 // A stop that a listing shows. One that begins a round has the other rounds of its loop.

@@ -9,10 +9,10 @@
 #include "debugger/lines/live_world.h"
 #include "debugger/source/source_lookup.h"
 #include "debugger/source/student_file.h"
-#include "explain/narration/condition_text.h"
-#include "explain/trace/step_event.h"
-#include "explain/trace/step_work.h"
+#include "narration/condition_text.h"
 #include "sim/replay.h"
+#include "trace/step_event.h"
+#include "trace/step_work.h"
 
 namespace orrery::debugger {
 namespace {

@@ -69,7 +69,7 @@ bool step_matches(const LineTrigger& trigger, const sim::World& before, const si
 
 // The heading of this one of StepTrace::calls, or the last line that it reached if it did not return.
 TracedLine line_of_student_call(const StepTrace& trace, std::size_t call);
-// The line to show for a step (explain/trace/step_work.h). A student's call comes first, above all a wrong one.
+// The line to show for a step (trace/step_work.h). A student's call comes first, above all a wrong one.
 std::optional<TracedLine> work_line(const StepTrace& trace);
 
 // Whether the `if` that this event begins took its branch.

@@ -13,7 +13,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "debugger/source/source_lookup.h"
-#include "explain/narration/key_and_entry_format.h"
+#include "narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::debugger {

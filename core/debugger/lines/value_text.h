@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "base/probes/recording.h"
-#include "explain/narration/watcher_owners.h"
-#include "explain/trace/lease_names.h"
+#include "narration/watcher_owners.h"
 #include "sim/world.h"
+#include "trace/lease_names.h"
 
 namespace orrery::debugger {
 

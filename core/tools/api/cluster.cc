@@ -10,9 +10,9 @@
 #include "base/text.h"
 #include "base/uncoded_errors.h"
 #include "script/console/play_lines.h"
-#include "script/console/runs/run_file.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
+#include "script/runs/run_file.h"
 #include "sim/world_lookups.h"
 
 namespace orrery {

@@ -12,9 +12,9 @@
 #include "cli/trust.h"
 #include "course/lab_catalog.h"
 #include "platform/interrupt.h"
-#include "script/console/runs/run_in_html.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
+#include "script/runs/run_in_html.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::cli {

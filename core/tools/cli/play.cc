@@ -11,7 +11,7 @@
 #include "cli/trust.h"
 #include "course/lab_catalog.h"
 #include "course/script_output_format.h"
-#include "explain/narration/key_and_entry_format.h"
+#include "narration/key_and_entry_format.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/terminal.h"

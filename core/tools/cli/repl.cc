@@ -13,7 +13,6 @@
 #include "platform/interrupt.h"
 #include "platform/system_calls.h"
 #include "platform/terminal.h"
-#include "script/console/password_hashing.h"
 #include "script/console/shell/command_input.h"
 #include "script/console/shell/password_prompt.h"
 #include "script/console/shell/pipe_filters.h"
@@ -22,6 +21,7 @@
 #include "script/console/syntax/earlier_meaning.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
+#include "script/requests/password_hashing.h"
 
 namespace orrery::cli {
 

@@ -8,8 +8,8 @@
 #include "course/script_output_format.h"
 #include "own_raft/raft_script/script.h"
 #include "platform/files.h"
-#include "script/console/runs/debugger_setup.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/debugger_setup.h"
+#include "script/runs/run_file.h"
 
 namespace orrery::cli {
 

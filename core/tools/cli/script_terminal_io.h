@@ -6,7 +6,7 @@
 #include <string>
 
 #include "course/script_output_format.h"
-#include "explain/narration/recent_sentences.h"
+#include "narration/recent_sentences.h"
 #include "platform/line_editor.h"
 #include "session/script_player.h"
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "explain/checked_world.h"
-#include "explain/recovery.h"
+#include "replay/checked_world.h"
+#include "replay/recovery.h"
 #include "sim/invariants/world_checks.h"
 
 namespace orrery::course {

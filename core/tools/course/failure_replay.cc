@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "explain/narration/narration.h"
-#include "script/console/runs/run_file.h"
+#include "narration/narration.h"
+#include "script/runs/run_file.h"
 
 namespace orrery::course::function_grader {
 

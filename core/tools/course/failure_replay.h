@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <string_view>
 
-#include "script/console/runs/saved_run.h"
+#include "script/runs/saved_run.h"
 #include "sim/timeline.h"
 
 namespace orrery::course::function_grader {

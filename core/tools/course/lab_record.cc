@@ -18,8 +18,8 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "script/console/interpreter.h"
-#include "script/console/runs/saved_run.h"
 #include "script/console/syntax/parser.h"
+#include "script/runs/saved_run.h"
 
 namespace orrery::course {
 

@@ -7,8 +7,8 @@
 #include "base/orrery_version.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/runs/saved_run.h"
 #include "script/console/syntax/old_spellings.h"
+#include "script/runs/saved_run.h"
 
 namespace orrery::course {
 

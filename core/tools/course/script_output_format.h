@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "explain/narration/recent_sentences.h"
+#include "narration/recent_sentences.h"
 #include "session/script_player.h"
 
 namespace orrery::course {

@@ -8,7 +8,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/lab_heading.h"
-#include "explain/narration/list_format.h"
+#include "narration/list_format.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
 

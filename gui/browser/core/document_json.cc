@@ -11,9 +11,9 @@
 #include "gui/session/figure/story.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/violation_script.h"
-#include "script/console/runs/hidden_passwords.h"
-#include "script/console/runs/run_file.h"
 #include "script/language/text/scanner.h"
+#include "script/runs/hidden_passwords.h"
+#include "script/runs/run_file.h"
 
 namespace orrery::browser {
 namespace {

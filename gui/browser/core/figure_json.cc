@@ -15,7 +15,7 @@
 #include "gui/scene/timeline/key_events_line.h"
 #include "gui/session/figure/figure.h"
 #include "gui/session/open_run.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 
 namespace orrery::browser {
 namespace {

@@ -12,8 +12,8 @@
 #include "gui/session/mark_keeper.h"
 #include "gui/session/panel_action.h"
 #include "gui/session/presenter.h"
-#include "script/console/runs/hidden_passwords.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/hidden_passwords.h"
+#include "script/runs/run_file.h"
 
 namespace orrery::browser {
 namespace {

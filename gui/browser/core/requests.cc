@@ -26,10 +26,10 @@
 #include "gui/session/scenario_panels.h"
 #include "gui/session/timeline_strip.h"
 #include "platform/files.h"
-#include "script/console/runs/run_file.h"
-#include "script/console/runs/saved_run.h"
 #include "script/console/show/program_tracer.h"
 #include "script/language/text/duration.h"
+#include "script/runs/run_file.h"
+#include "script/runs/saved_run.h"
 #include "session/script_player.h"
 
 namespace orrery::browser {

@@ -5,7 +5,7 @@
 #include "base/json_string.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "script/console/hidden_rule.h"
+#include "script/labs/hidden_rule.h"
 #include "session/add_ons.h"
 #include "sim/replay.h"
 

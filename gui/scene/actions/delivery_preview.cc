@@ -1,9 +1,9 @@
 #include "gui/scene/actions/delivery_preview.h"
 
 #include "base/assert.h"
-#include "explain/narration/narration.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
+#include "narration/narration.h"
 
 namespace orrery::scene {
 

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/fault_summary.h"
-#include "script/console/fault_actions.h"
+#include "narration/fault_summary.h"
+#include "script/faults/fault_actions.h"
 #include "sim/fault_repairs.h"
 
 namespace orrery::scene {

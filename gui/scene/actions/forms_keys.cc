@@ -9,10 +9,10 @@
 #include "gui/scene/actions/forms_parts.h"
 #include "gui/scene/queries/evidence_views.h"
 #include "gui/scene/queries/member_status.h"
-#include "script/console/client_submission.h"
 #include "script/console/commands/compaction.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::scene {
 namespace {

@@ -5,7 +5,6 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/trace/lease_names.h"
 #include "gui/scene/actions/form_memory.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
@@ -15,6 +14,7 @@
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
 #include "sim/world_lookups.h"
+#include "trace/lease_names.h"
 
 namespace orrery::scene {
 namespace {

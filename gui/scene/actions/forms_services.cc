@@ -5,13 +5,13 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/trace/lease_names.h"
 #include "gui/scene/actions/forms_parts.h"
 #include "gui/scene/base/key_labels.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/show/world_terms.h"
 #include "server/membership/membership.h"
 #include "sim/world_lookups.h"
+#include "trace/lease_names.h"
 
 namespace orrery::scene {
 namespace {

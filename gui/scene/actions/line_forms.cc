@@ -6,8 +6,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/actions/failpoint_options.h"
+#include "narration/key_and_entry_format.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/txn_text.h"
 

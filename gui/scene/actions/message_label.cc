@@ -1,7 +1,7 @@
 #include "gui/scene/actions/message_label.h"
 
-#include "explain/narration/narration.h"
 #include "gui/scene/base/utf8_text.h"
+#include "narration/narration.h"
 #include "sim/heartbeats.h"
 
 namespace orrery::scene {

@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "datadir/paths.h"
-#include "explain/narration/entry_durability.h"
 #include "gui/scene/queries/member_status.h"
+#include "narration/entry_durability.h"
 #include "server/member.h"
 
 namespace orrery::scene {

@@ -37,7 +37,7 @@ struct Ref {
     Step,      // number = position
     Action,    // text
     Lease,     // member, number = id
-    Request,   // text = its name in explain/trace, member = its endpoint, number = its entry or 0
+    Request,   // text = its name in trace, member = its endpoint, number = its entry or 0
   };
   Kind kind = Kind::Nothing;
   std::uint32_t member = 0;

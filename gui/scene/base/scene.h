@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "explain/narration/evidence.h"
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/step_granularity.h"
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/base/view_state.h"
+#include "narration/evidence.h"
 #include "sim/world.h"
 
 namespace orrery::narration {

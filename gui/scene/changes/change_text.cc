@@ -6,12 +6,12 @@
 #include "base/overloaded.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/list_format.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/changes/tree_edit.h"
 #include "gui/scene/queries/entry_effects.h"
+#include "narration/key_and_entry_format.h"
+#include "narration/list_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -5,7 +5,7 @@
 #include <span>
 #include <utility>
 
-#include "explain/narration/change_log.h"
+#include "narration/change_log.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

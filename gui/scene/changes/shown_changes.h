@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "explain/narration/state_change.h"
 #include "gui/scene/base/scene.h"
+#include "narration/state_change.h"
 
 namespace orrery::scene {
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/list_format.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/utf8_text.h"
+#include "narration/list_format.h"
 
 namespace orrery::scene {
 namespace {

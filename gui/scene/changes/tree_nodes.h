@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "explain/narration/state_change.h"
+#include "narration/state_change.h"
 
 namespace orrery::scene {
 

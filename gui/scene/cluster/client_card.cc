@@ -4,17 +4,17 @@
 
 #include "base/strings/plural.h"
 #include "base/uncoded_errors.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/plain_names.h"
-#include "explain/trace/request_text.h"
-#include "explain/trace/watch_obstacles.h"
 #include "gui/scene/actions/client_connections.h"
 #include "gui/scene/actions/message_label.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "narration/key_and_entry_format.h"
+#include "narration/plain_names.h"
 #include "sim/world_lookups.h"
+#include "trace/request_text.h"
+#include "trace/watch_obstacles.h"
 
 namespace orrery::scene {
 namespace {

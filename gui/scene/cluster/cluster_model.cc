@@ -4,13 +4,13 @@
 #include <map>
 #include <tuple>
 
-#include "explain/narration/fault_summary.h"
-#include "explain/narration/plain_names.h"
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/member_status.h"
+#include "narration/fault_summary.h"
+#include "narration/plain_names.h"
 #include "sim/fault_repairs.h"
 #include "sim/heartbeats.h"
 #include "sim/invariants/member_invariants.h"

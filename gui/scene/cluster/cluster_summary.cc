@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/strings/plural.h"
-#include "explain/narration/list_format.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/cluster/cluster_model.h"
+#include "narration/list_format.h"
 
 namespace orrery::scene {
 namespace {

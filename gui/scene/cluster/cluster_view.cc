@@ -6,11 +6,11 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "explain/narration/fault_summary.h"
-#include "explain/narration/list_format.h"
 #include "gui/scene/cluster/cluster_painter.h"
 #include "gui/scene/cluster/fault_lines.h"
 #include "gui/scene/queries/member_release.h"
+#include "narration/fault_summary.h"
+#include "narration/list_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -4,13 +4,13 @@
 #include <map>
 
 #include "base/text.h"
-#include "explain/narration/fault_summary.h"
 #include "gui/scene/actions/message_label.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/step_index.h"
-#include "script/console/fault_actions.h"
+#include "narration/fault_summary.h"
+#include "script/faults/fault_actions.h"
 #include "sim/fault_repairs.h"
 #include "sim/heartbeats.h"
 #include "sim/invariants/member_invariants.h"

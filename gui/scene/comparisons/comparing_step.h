@@ -10,8 +10,8 @@
 
 #include "base/condition_trace.h"
 #include "base/safety_rules.h"
-#include "explain/narration/step_context.h"
 #include "gui/scene/comparisons/comparison.h"
+#include "narration/step_context.h"
 
 namespace orrery::scene {
 

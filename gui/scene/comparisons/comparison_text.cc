@@ -2,10 +2,10 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/changes/change_text.h"
+#include "narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

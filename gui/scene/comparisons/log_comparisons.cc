@@ -1,6 +1,6 @@
 // Finds the comparisons that the view Raft logs draws.
-#include "explain/narration/sentence_conditions.h"
 #include "gui/scene/comparisons/comparing_step.h"
+#include "narration/sentence_conditions.h"
 
 namespace orrery::scene {
 namespace {

@@ -1,8 +1,8 @@
 // Finds the comparisons that the view Revisions draws.
-#include "explain/narration/compare_operand.h"
-#include "explain/narration/sentence_conditions.h"
 #include "gui/scene/comparisons/comparing_step.h"
 #include "gui/scene/queries/entry_effects.h"
+#include "narration/compare_operand.h"
+#include "narration/sentence_conditions.h"
 
 namespace orrery::scene {
 namespace {

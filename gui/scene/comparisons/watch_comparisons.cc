@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "explain/narration/watcher_owners.h"
 #include "gui/scene/changes/tree_nodes.h"
 #include "gui/scene/comparisons/comparing_step.h"
+#include "narration/watcher_owners.h"
 #include "sim/student_function.h"
 
 namespace orrery::scene {

@@ -6,12 +6,12 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/entry_durability.h"
-#include "explain/narration/plain_names.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "narration/entry_durability.h"
+#include "narration/plain_names.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

@@ -7,7 +7,6 @@
 #include <tuple>
 
 #include "base/text.h"
-#include "explain/narration/entry_durability.h"
 #include "gui/scene/actions/raft_log_durability.h"
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/canvas.h"
@@ -22,6 +21,7 @@
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "narration/entry_durability.h"
 #include "sim/external_node/reported_state.h"
 
 namespace orrery::scene {

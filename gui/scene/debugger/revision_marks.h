@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "explain/narration/state_change.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/debugger/revision_window.h"
+#include "narration/state_change.h"
 
 namespace orrery::scene {
 

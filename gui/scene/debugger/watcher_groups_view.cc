@@ -7,7 +7,6 @@
 #include <set>
 
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/changes/change_marks.h"
 #include "gui/scene/comparisons/comparison.h"
@@ -15,6 +14,7 @@
 #include "gui/scene/debugger/watcher_track.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/member_status.h"
+#include "narration/key_and_entry_format.h"
 #include "script/language/text/scanner.h"
 #include "sim/world_lookups.h"
 

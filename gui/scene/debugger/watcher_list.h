@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "explain/narration/watcher_owners.h"
 #include "gui/scene/base/scene.h"
 #include "gui/scene/debugger/selection_links.h"
+#include "narration/watcher_owners.h"
 
 namespace orrery::scene {
 

@@ -6,7 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "script/console/lab_questions.h"
+#include "script/labs/lab_questions.h"
 
 namespace orrery::scene {
 namespace {

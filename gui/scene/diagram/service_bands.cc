@@ -4,15 +4,15 @@
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/watcher_owners.h"
-#include "explain/trace/lease_names.h"
-#include "explain/trace/request_text.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/diagram/bands.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "narration/key_and_entry_format.h"
+#include "narration/watcher_owners.h"
 #include "sim/world_lookups.h"
+#include "trace/lease_names.h"
+#include "trace/request_text.h"
 
 namespace orrery::scene {
 namespace {

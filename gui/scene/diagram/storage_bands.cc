@@ -5,11 +5,11 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "datadir/paths.h"
-#include "explain/open_reads.h"
 #include "gui/scene/diagram/bands.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "proto/codec.h"
+#include "replay/open_reads.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

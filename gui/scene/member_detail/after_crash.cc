@@ -5,9 +5,9 @@
 
 #include "base/assert.h"
 #include "base/strings/plural.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/list_format.h"
 #include "gui/scene/base/utf8_text.h"
+#include "narration/key_and_entry_format.h"
+#include "narration/list_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/strings/plural.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/utf8_text.h"
+#include "narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

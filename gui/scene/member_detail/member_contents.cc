@@ -5,16 +5,16 @@
 
 #include "datadir/entry_payload.h"
 #include "datadir/paths.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/open_reads.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/member_detail/revision_origins.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "mvcc/revision.h"
+#include "narration/key_and_entry_format.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "replay/open_reads.h"
 #include "server/member.h"
 #include "sim/external_node/dispatch.h"
 

@@ -5,7 +5,6 @@
 
 #include "base/text.h"
 #include "datadir/paths.h"
-#include "explain/open_reads.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/base/word_wrap.h"
@@ -13,6 +12,7 @@
 #include "gui/scene/queries/disk_labels.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
+#include "replay/open_reads.h"
 #include "server/member.h"
 
 namespace orrery::scene {

@@ -5,8 +5,8 @@
 
 #include <span>
 
-#include "explain/narration/entry_durability.h"
 #include "gui/scene/member_detail/member_contents.h"
+#include "narration/entry_durability.h"
 
 namespace orrery::scene {
 

@@ -5,7 +5,6 @@
 #include <map>
 
 #include "base/text.h"
-#include "explain/open_reads.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/member_values.h"
@@ -20,6 +19,7 @@
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
 #include "mvcc/revision.h"
+#include "replay/open_reads.h"
 
 namespace orrery::scene {
 namespace {

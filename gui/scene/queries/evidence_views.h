@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "explain/narration/evidence.h"
 #include "gui/scene/base/picture.h"
+#include "narration/evidence.h"
 
 namespace orrery::scene {
 

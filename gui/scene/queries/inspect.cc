@@ -6,14 +6,14 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
-#include "explain/narration/fault_summary.h"
-#include "explain/trace/lease_names.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/inspect_disk.h"
 #include "gui/scene/queries/member_status.h"
+#include "narration/fault_summary.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_status.h"
+#include "trace/lease_names.h"
 
 namespace orrery::scene {
 namespace {

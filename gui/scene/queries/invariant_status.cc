@@ -5,11 +5,11 @@
 #include <string_view>
 
 #include "base/invariant_catalog.h"
-#include "explain/narration/plain_names.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/program_lights.h"
+#include "narration/plain_names.h"
 
 namespace orrery::scene {
 namespace {

@@ -8,12 +8,12 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
-#include "explain/narration/condition_text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/plain_terms.h"
+#include "narration/condition_text.h"
+#include "narration/key_and_entry_format.h"
 #include "sim/external_node/value_text.h"
 #include "sim/heartbeats.h"
 #include "sim/invariants/member_invariants.h"
@@ -266,7 +266,7 @@ std::string command_text(std::string_view line) {
     if (is_password_hash(std::string_view(out).substr(at, kHashSize)))
       out.replace(at, kHashSize, "\u2022\u2022\u2022");
   }
-  // The label before a hash (script/console/password_hashing.h) is no more use to a reader than the hash.
+  // The label before a hash (script/requests/password_hashing.h) is no more use to a reader than the hash.
   constexpr std::string_view kLabeled = "bcrypt:\u2022";
   for (std::size_t at = 0; (at = out.find(kLabeled, at)) != std::string::npos;)
     out.replace(at, kLabeled.size(), "\u2022");

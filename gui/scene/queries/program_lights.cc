@@ -4,9 +4,9 @@
 
 #include "base/invariant_catalog.h"
 #include "base/text.h"
-#include "explain/narration/plain_names.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/member_status.h"
+#include "narration/plain_names.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/invariants/member_names.h"
 #include "sim/invariants/program_diagnostics.h"

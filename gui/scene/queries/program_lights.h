@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "explain/narration/branch_summary.h"
 #include "gui/scene/queries/cluster_checks.h"
+#include "narration/branch_summary.h"
 
 namespace orrery::scene {
 

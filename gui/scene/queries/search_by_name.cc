@@ -4,13 +4,13 @@
 #include "base/text.h"
 #include "compat/bug_lookup.h"
 #include "debugger/source/source_lookup.h"
-#include "explain/trace/lease_names.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "trace/lease_names.h"
 
 namespace orrery::scene {
 namespace {

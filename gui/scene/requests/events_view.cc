@@ -5,12 +5,12 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/trace/shown_result.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/plain_terms.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"
+#include "trace/shown_result.h"
 
 namespace orrery::scene {
 namespace {

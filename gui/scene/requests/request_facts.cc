@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "explain/trace/event_filter.h"
+#include "trace/event_filter.h"
 
 namespace orrery::scene {
 

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "base/result.h"
-#include "explain/trace/event_fields.h"
-#include "explain/trace/event_index.h"
-#include "explain/trace/request_trace.h"
 #include "sim/timeline.h"
+#include "trace/event_fields.h"
+#include "trace/event_index.h"
+#include "trace/request_trace.h"
 
 namespace orrery::scene {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "explain/trace/shown_result.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"
+#include "trace/shown_result.h"
 
 namespace orrery::scene {
 namespace {

@@ -7,11 +7,11 @@
 #include <set>
 
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
 #include "gui/scene/base/scroll_list.h"
 #include "gui/scene/scenario/scenario_views.h"
 #include "gui/scene/scenario/text_flow.h"
 #include "gui/scene/why/why_model.h"
+#include "narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

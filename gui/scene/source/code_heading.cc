@@ -6,7 +6,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/source/code_view.h"
 #include "script/console/debugger/exercise_source.h"
-#include "script/console/runs/changed_core.h"
+#include "script/runs/changed_core.h"
 
 namespace orrery::scene {
 namespace {

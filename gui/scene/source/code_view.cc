@@ -16,7 +16,7 @@
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/debugger/counterexample_run.h"
-#include "script/console/hidden_rule.h"
+#include "script/labs/hidden_rule.h"
 
 namespace orrery::scene {
 namespace {

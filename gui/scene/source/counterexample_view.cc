@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "base/text.h"
-#include "explain/narration/invariant_text.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
-#include "script/console/hidden_rule.h"
+#include "narration/invariant_text.h"
+#include "script/labs/hidden_rule.h"
 
 namespace orrery::scene {
 namespace {

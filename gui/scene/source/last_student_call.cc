@@ -7,8 +7,8 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "debugger/lines/value_origin.h"
-#include "explain/trace/lease_names.h"
 #include "sim/replay.h"
+#include "trace/lease_names.h"
 
 namespace orrery::scene {
 namespace {

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "gui/scene/source/line_navigator.h"
-#include "script/console/runs/changed_core.h"
+#include "script/runs/changed_core.h"
 
 namespace orrery::scene {
 

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
-#include "script/console/hidden_rule.h"
+#include "script/labs/hidden_rule.h"
 
 namespace orrery::scene {
 namespace {

@@ -22,7 +22,7 @@
 #include "gui/scene/why/why_model.h"
 #include "script/console/debugger/exercise_source.h"
 #include "script/console/debugger/line_session.h"
-#include "script/console/hidden_rule.h"
+#include "script/labs/hidden_rule.h"
 
 namespace orrery::scene {
 namespace {

@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/change_log.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/changes/change_text.h"
+#include "narration/change_log.h"
 
 namespace orrery::scene {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "explain/narration/branch_summary.h"
 #include "gui/scene/queries/step_index.h"
+#include "narration/branch_summary.h"
 
 namespace orrery::scene {
 

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "explain/narration/branch_summary.h"
 #include "gui/scene/base/scene.h"
 #include "gui/scene/queries/step_index.h"
+#include "narration/branch_summary.h"
 #include "sim/timeline.h"
 
 namespace orrery::scene {

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "explain/narration/narration.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "narration/narration.h"
 #include "script/console/show/describe.h"
 #include "sim/external_node/value_text.h"
 #include "sim/replay.h"

@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "explain/narration/branch_summary.h"
 #include "gui/scene/actions/message_label.h"
 #include "gui/scene/queries/step_index.h"
+#include "narration/branch_summary.h"
 #include "sim/timeline.h"
 
 namespace orrery::scene {

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/checked_world.h"
-#include "explain/client_difference.h"
-#include "explain/intervention.h"
+#include "replay/checked_world.h"
+#include "replay/client_difference.h"
+#include "replay/intervention.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 

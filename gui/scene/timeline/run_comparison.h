@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "explain/narration/branch_summary.h"
+#include "narration/branch_summary.h"
 #include "sim/timeline.h"
 
 namespace orrery::scene {

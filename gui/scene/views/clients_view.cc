@@ -7,17 +7,17 @@
 
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
-#include "explain/narration/evidence.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/plain_names.h"
-#include "explain/trace/request_text.h"
 #include "gui/scene/base/row_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/views/views.h"
+#include "narration/evidence.h"
+#include "narration/key_and_entry_format.h"
+#include "narration/plain_names.h"
 #include "sim/invariants/linearization.h"
 #include "sim/world_lookups.h"
+#include "trace/request_text.h"
 
 namespace orrery::scene {
 namespace {

@@ -3,10 +3,10 @@
 
 #include <vector>
 
-#include "explain/narration/branch_summary.h"
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/queries/metric_samples.h"
 #include "gui/scene/timeline/message_sequence.h"
+#include "narration/branch_summary.h"
 #include "sim/timeline.h"
 
 namespace orrery::scene {

@@ -6,12 +6,12 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/state_names.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/scene/views/what_happened.h"
+#include "why/state_names.h"
 
 namespace orrery::scene {
 namespace {

@@ -5,10 +5,10 @@
 
 #include "base/strings/ascii.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/short_answer.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/why/why_view.h"
+#include "narration/key_and_entry_format.h"
+#include "why/short_answer.h"
 
 namespace orrery::scene {
 namespace {

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/other_run_time.h"
-#include "explain/step_link.h"
 #include "gui/scene/why/answer_column.h"
+#include "why/other_run_time.h"
+#include "why/step_link.h"
 
 namespace orrery::scene {
 namespace {

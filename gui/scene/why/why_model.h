@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "explain/answer.h"
-#include "explain/question/readings.h"
 #include "gui/scene/base/scene.h"
+#include "why/answer.h"
+#include "why/question/readings.h"
 
 namespace orrery::scene {
 

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "explain/question/question.h"
 #include "gui/scene/base/picture.h"
+#include "why/question/question.h"
 
 namespace orrery::scene {
 

@@ -6,8 +6,8 @@
 #include "base/text.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/session/mark_screen.h"
-#include "script/console/lab_questions.h"
 #include "script/console/syntax/parser.h"
+#include "script/labs/lab_questions.h"
 #include "script/language/expression/evaluate.h"
 
 namespace orrery::gui {

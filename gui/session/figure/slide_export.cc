@@ -6,13 +6,13 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/markdown.h"
 #include "gui/scene/base/picture_svg.h"
 #include "gui/session/figure/figure_run.h"
 #include "gui/session/slides.h"
-#include "script/console/runs/hidden_passwords.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/hidden_passwords.h"
+#include "script/runs/run_file.h"
 #include "script/scenario/scenario.h"
+#include "why/markdown.h"
 
 namespace orrery::gui {
 namespace {

@@ -11,8 +11,8 @@
 #include "anonymize/leak_check.h"
 #include "anonymize/pseudonyms.h"
 #include "base/text.h"
-#include "explain/narration/branch_summary.h"
-#include "script/console/runs/run_file.h"
+#include "narration/branch_summary.h"
+#include "script/runs/run_file.h"
 #include "session/shared_page.h"
 #include "tests/tools/course/played.h"
 

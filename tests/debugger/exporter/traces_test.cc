@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "explain/narration/key_and_entry_format.h"
 #include "exporter/formats.h"
-#include "script/console/client_submission.h"
+#include "narration/key_and_entry_format.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::exporter {
 namespace {

@@ -14,7 +14,7 @@
 #include "debugger/stepping/follow.h"
 #include "debugger/stepping/line_steps.h"
 #include "debugger/stepping/stack.h"
-#include "tests/debugger/explain/narration/wild.h"
+#include "tests/debugger/narration/wild.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {

@@ -9,10 +9,10 @@
 
 #include "base/text.h"
 #include "platform/files.h"
-#include "script/console/client_submission.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
 #include "script/etcdctl/etcdctl.h"
+#include "script/requests/client_submission.h"
 #include "server/membership/membership.h"
 #include "session/file_session.h"
 #include "sim/world_lookups.h"

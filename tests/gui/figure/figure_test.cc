@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "gui/scene/base/picture_svg.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "tests/gui/figure/figure_check.h"
 #include "tests/gui/figure/figure_still.h"
 

@@ -8,9 +8,9 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
-#include "explain/intervention.h"
-#include "explain/why_job.h"
+#include "replay/intervention.h"
 #include "session/script_player.h"
+#include "why/why_job.h"
 
 namespace orrery::gui {
 namespace {

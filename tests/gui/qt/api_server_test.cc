@@ -10,10 +10,10 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
-#include "explain/narration/why/why.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/qt/window/main_window.h"
 #include "tests/gui/application.h"
+#include "why/steps/why.h"
 
 namespace orrery::gui {
 namespace {

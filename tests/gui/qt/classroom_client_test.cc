@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/files.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {

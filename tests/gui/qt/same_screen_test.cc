@@ -7,9 +7,9 @@
 
 #include "base/text.h"
 #include "course/lab_catalog.h"
-#include "explain/replay_source.h"
 #include "gui/qt/panels/checks_model.h"
 #include "gui/session/scenario_panels.h"
+#include "replay/replay_source.h"
 #include "tests/gui/qt/workspace_fixture.h"
 
 namespace orrery::gui {

@@ -8,7 +8,7 @@ orrery_test(scene
     debugger_controls_test.cc debugger_history_test.cc debugger_views_test.cc request_views_test.cc
     cluster_view_test.cc console_agreement_test.cc disk_views_test.cc panel_views_test.cc storage_view_test.cc
     footer_agreement_test.cc panel_space_test.cc plain_terms_test.cc timeline_labels_test.cc
-    ${PROJECT_SOURCE_DIR}/tests/debugger/explain/narration/wild.cc last_student_call_test.cc tree_moves_test.cc true_pictures_test.cc
+    ${PROJECT_SOURCE_DIR}/tests/debugger/narration/wild.cc last_student_call_test.cc tree_moves_test.cc true_pictures_test.cc
   USES scene real_etcd_scene fuzz course)
 
 # extending_test.cc includes the C++ examples of this page, as extending_1.inc and so on.

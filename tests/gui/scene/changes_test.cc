@@ -1,10 +1,10 @@
 // Tests that the views draw and name what changed, drop it with the next command, and move their items.
 #include <map>
 
-#include "explain/narration/change_log.h"
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/timeline/key_events.h"
+#include "narration/change_log.h"
 #include "tests/gui/scene/shown_run.h"
 
 namespace orrery::scene {

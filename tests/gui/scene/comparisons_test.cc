@@ -4,10 +4,10 @@
 #include <cstdlib>
 #include <map>
 
-#include "explain/narration/sentence_conditions.h"
 #include "gui/scene/comparisons/comparison_text.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/queries/entry_effects.h"
+#include "narration/sentence_conditions.h"
 #include "sim/replay.h"
 #include "tests/gui/scene/shown_run.h"
 

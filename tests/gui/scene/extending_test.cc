@@ -5,13 +5,13 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "explain/question/inquiry.h"
-#include "explain/question/world_facts.h"
 #include "gui/scene/base/row_list.h"
 #include "platform/files.h"
 #include "session/add_ons.h"
 #include "session/file_session.h"
 #include "tests/gui/scene/shown_run.h"
+#include "why/question/inquiry.h"
+#include "why/question/world_facts.h"
 
 namespace orrery::script {
 namespace {

@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "explain/narration/branch_summary.h"
-#include "explain/narration/narration.h"
 #include "gui/scene/base/scene.h"
+#include "narration/branch_summary.h"
+#include "narration/narration.h"
 #include "sim/world.h"
 #include "tests/gui/scene/statements.h"
 

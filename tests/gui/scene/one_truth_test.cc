@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "tests/debugger/explain/narration/wild.h"
+#include "tests/debugger/narration/wild.h"
 #include "tests/gui/scene/glance.h"
 
 namespace orrery::scene {

@@ -5,10 +5,10 @@
 
 #include <gtest/gtest.h>
 
-#include "explain/narration/narration.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/cluster/cluster_model.h"
 #include "gui/scene/views/views.h"
+#include "narration/narration.h"
 #include "tests/debugger/script/console/console_fixture.h"
 #include "tests/gui/scene/glance.h"
 

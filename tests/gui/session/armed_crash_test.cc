@@ -1,7 +1,7 @@
 // Tests `crash ... at POINT --arm`, by which a crash waits for its member.
 #include "sim/armed_crash.h"
 
-#include "explain/intervention.h"
+#include "replay/intervention.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {

@@ -1,7 +1,7 @@
 // Tests the step size that stops at the changes that the views name.
 #include <algorithm>
 
-#include "explain/narration/change_log.h"
+#include "narration/change_log.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {

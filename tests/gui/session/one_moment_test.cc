@@ -1,12 +1,12 @@
 // Tests that all that the controller shows is about one step of one run, and that unchecked invariants catch up.
 #include <algorithm>
 
-#include "explain/trace/event_filter.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/explainer.h"
 #include "gui/session/timeline_strip.h"
 #include "tests/gui/session/headless_controller.h"
+#include "trace/event_filter.h"
 
 namespace orrery::gui {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "explain/narration/change_log.h"
 #include "gui/session/explainer.h"
+#include "narration/change_log.h"
 #include "sim/world_lookups.h"
 #include "tests/gui/session/headless_controller.h"
 

@@ -3,7 +3,7 @@
 #include "debugger/source/source_lookup.h"
 #include "gui/scene/views/side_by_side_view.h"
 #include "gui/session/explainer.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {

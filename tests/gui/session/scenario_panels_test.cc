@@ -4,9 +4,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "explain/narration/lock_holders.h"
 #include "gui/session/explainer.h"
 #include "gui/session/suggestions.h"
+#include "narration/lock_holders.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {

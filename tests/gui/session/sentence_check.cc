@@ -4,11 +4,11 @@
 #include <array>
 #include <random>
 
-#include "explain/trace/lease_names.h"
 #include "gui/scene/actions/client_connections.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/session/explainer.h"
 #include "sim/world_lookups.h"
+#include "trace/lease_names.h"
 
 namespace orrery::gui {
 namespace {

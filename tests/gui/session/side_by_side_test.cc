@@ -7,9 +7,9 @@
 #include <random>
 
 #include "course/bug_catalog/museum_scripts.h"
-#include "explain/narration/invariant_text.h"
 #include "gui/scene/views/side_by_side_view.h"
 #include "gui/session/explainer.h"
+#include "narration/invariant_text.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {

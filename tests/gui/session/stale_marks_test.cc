@@ -3,8 +3,8 @@
 #include <cstdlib>
 #include <iostream>
 
-#include "explain/narration/change_log.h"
 #include "gui/scene/changes/change_text.h"
+#include "narration/change_log.h"
 #include "sim/world_lookups.h"
 #include "tests/gui/session/shown_screen.h"
 

@@ -5,10 +5,10 @@
 #include <map>
 #include <random>
 
-#include "explain/narration/change_log.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/base/picture_svg.h"
+#include "narration/change_log.h"
 #include "tests/gui/scene/shown_run.h"
 #include "tests/gui/session/shown_screen.h"
 

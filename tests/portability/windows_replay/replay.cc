@@ -7,7 +7,7 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 
 namespace {
 

@@ -15,7 +15,7 @@ installed/bin/orrery lab starter 21 installed/mine --for python && test -f insta
 orrery_check(go_raft_command ${CMAKE_CURRENT_SOURCE_DIR}/go_raft_command.py $<TARGET_FILE:orrery> PROPERTIES TIMEOUT 900)
 orrery_check(bash_completion ${CMAKE_CURRENT_SOURCE_DIR}/completion $<TARGET_FILE_DIR:orrery>)
 foreach(test debugger/script/scenario/scenario debugger/script/scenario/saved_forms
-             tools/search/outcomes/outcomes debugger/explain/result/client_result)
+             tools/search/outcomes/outcomes debugger/trace/result/client_result)
   cmake_path(GET test FILENAME name)
   orrery_check(cli_${name} ${PROJECT_SOURCE_DIR}/tests/${test}_test.py $<TARGET_FILE:orrery>)
 endforeach()

@@ -1,15 +1,15 @@
 orrery_test(course SOURCES authoring/author_test.cc authoring/starter_test.cc course_test.cc ../../debugger/anonymize/anonymize_test.cc every_feature_test.cc ../real_etcd/importer/importer_test.cc lab_test.cc
-  gradebook/gradebook_test.cc scoring_test.cc questions_test.cc revealed_test.cc ../../debugger/session/session_test.cc ../../debugger/session/shared_page_test.cc sweep_test.cc
+  gradebook/gradebook_test.cc scoring_test.cc questions_test.cc revealed_test.cc ../session/session_test.cc ../session/shared_page_test.cc sweep_test.cc
   ../real_etcd/robustness/report_test.cc lab_text_test.cc missing_rule_test.cc tracks_test.cc gradebook/class_report_test.cc
   lab_goals_test.cc teaching_test.cc raft_grader/traffic_budget_test.cc trials_test.cc goal_text_test.cc
-  student_function_test.cc goal_facts_test.cc ../../debugger/session/source_text_test.cc lab_rules_test.cc gradebook/roster_test.cc
+  student_function_test.cc goal_facts_test.cc ../session/source_text_test.cc lab_rules_test.cc gradebook/roster_test.cc
   authoring/lazy_attempts_test.cc dead_end_test.cc
   USES anonymize course function_grader raft_grader gradebook authoring)
 orrery_test(lab_record SOURCES record_combining_test.cc record_spelling_test.cc record_test.cc old_records_test.cc grade_test.cc USES course authoring)
 orrery_test(bug_catalog SOURCES bug_catalog/bug_page.cc bug_catalog/bug_pages_test.cc
   bug_catalog/museum_test.cc bug_catalog/search_test.cc bug_catalog/symptoms_test.cc
   bug_catalog/log_messages_test.cc
-  USES bug_catalog course explain plain_code)
+  USES bug_catalog course why plain_code)
 orrery_test(raft_grader SOURCES raft_grader/raft_grader_test.cc USES raft_grader)
 
 # The judge of lab 11 starts real clients: the mended agent misses nothing, and one with a gap loses a point for it.

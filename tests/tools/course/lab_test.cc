@@ -10,7 +10,7 @@
 #include "course/lab_catalog.h"
 #include "course/script_output_format.h"
 #include "platform/files.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "session/script_player.h"
 #include "source_dir.h"
 

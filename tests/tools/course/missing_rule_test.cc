@@ -11,8 +11,8 @@
 #include "compat/safety_rule_table.h"
 #include "course/grade.h"
 #include "course/script_output_format.h"
-#include "script/console/hidden_rule.h"
 #include "script/console/syntax/parser.h"
+#include "script/labs/hidden_rule.h"
 #include "source_dir.h"
 
 namespace orrery::course {

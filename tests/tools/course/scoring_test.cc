@@ -6,8 +6,8 @@
 #include "base/text.h"
 #include "course/failure_replay.h"
 #include "course/function_grader/checker.h"
-#include "script/console/runs/run_file.h"
-#include "script/console/runs/saved_run.h"
+#include "script/runs/run_file.h"
+#include "script/runs/saved_run.h"
 #include "tests/tools/course/played.h"
 
 namespace orrery::course::function_grader {

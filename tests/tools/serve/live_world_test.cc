@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "auth/bcrypt.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "tests/tools/serve/callers.h"
 
 namespace orrery::net {

@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "base/progress_callback.h"
-#include "script/console/conditional_faults.h"
 #include "script/console/debugger/breakpoint_set.h"
 #include "script/console/debugger/marks.h"
 #include "script/console/debugger/pins.h"
@@ -20,6 +19,7 @@
 #include "script/console/last_request.h"
 #include "script/console/live_branch.h"
 #include "script/console/show/world_terms.h"
+#include "script/faults/conditional_faults.h"
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 

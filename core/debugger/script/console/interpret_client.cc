@@ -1,10 +1,10 @@
 // Executes client commands: submits the request and, by default, steps the simulation until the response arrives.
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "script/console/client_submission.h"
-#include "script/console/etcdctl_plan.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/world_terms.h"
+#include "script/requests/client_submission.h"
+#include "script/requests/etcdctl_plan.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

@@ -7,11 +7,11 @@
 #include "base/text.h"
 #include "datadir/disk_archive.h"
 #include "script/console/debugger/line_session.h"
-#include "script/console/hidden_rule.h"
-#include "script/console/member_references.h"
-#include "script/console/password_hashing.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
+#include "script/labs/hidden_rule.h"
+#include "script/requests/member_references.h"
+#include "script/requests/password_hashing.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

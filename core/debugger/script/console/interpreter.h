@@ -13,10 +13,10 @@
 #include <string>
 #include <utility>
 
-#include "script/console/lab_mode.h"
 #include "script/console/run_stepper.h"
 #include "script/console/syntax/command.h"
 #include "script/console/syntax/completion.h"
+#include "script/labs/lab_mode.h"
 
 namespace orrery::explain {
 class ScenarioReplays;

@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "script/console/branch_place.h"
 #include "script/console/show/server_log.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/violation_log.h"
+#include "script/faults/branch_place.h"
 #include "script/language/expression/expression.h"
 #include "sim/timeline.h"
 

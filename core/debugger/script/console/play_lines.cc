@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/client_submission.h"
 #include "script/console/expected_output_comparison.h"
 #include "script/console/script_cursor.h"
 #include "script/console/shell/shell_operators.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::script {
 

@@ -5,7 +5,7 @@
 #include <ranges>
 
 #include "base/text.h"
-#include "explain/recovery.h"
+#include "replay/recovery.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/state_exploration.h"

@@ -15,8 +15,8 @@
 
 #include "script/console/command_output.h"
 #include "script/console/debugged_run.h"
-#include "script/console/fault_actions.h"
 #include "script/console/run_goal.h"
+#include "script/faults/fault_actions.h"
 
 namespace orrery::script {
 

@@ -13,10 +13,10 @@
 
 #include "base/containers/sequence.h"
 #include "base/progress_callback.h"
-#include "explain/result/finding.h"
-#include "explain/result/run_witness.h"
 #include "sim/invariants/world_checks.h"
 #include "sim/timeline.h"
+#include "trace/result/finding.h"
+#include "trace/result/run_witness.h"
 
 namespace orrery::script {
 

@@ -8,8 +8,8 @@
 #include <map>
 #include <optional>
 
-#include "explain/result/run_witness.h"
 #include "script/scenario/player.h"
+#include "trace/result/run_witness.h"
 
 namespace orrery::scenario {
 

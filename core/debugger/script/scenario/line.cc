@@ -2,10 +2,10 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/password_hashing.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
+#include "script/requests/password_hashing.h"
 
 namespace orrery::scenario {
 namespace {

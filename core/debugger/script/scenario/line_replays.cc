@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "explain/narration/narration.h"
-#include "explain/scenario_replays.h"
+#include "narration/narration.h"
+#include "replay/scenario_replays.h"
 #include "script/console/syntax/parser.h"
 #include "script/scenario/exact_replay.h"
 

@@ -4,8 +4,8 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
-#include "script/console/step_events.h"
 #include "script/console/syntax/parser.h"
+#include "script/faults/step_events.h"
 
 namespace orrery::scenario {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "explain/result/result_comparison.h"
 #include "script/scenario/line.h"
+#include "trace/result/result_comparison.h"
 
 namespace orrery::scenario {
 

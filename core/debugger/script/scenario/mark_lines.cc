@@ -7,7 +7,7 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "script/console/password_hashing.h"
+#include "script/requests/password_hashing.h"
 #include "script/scenario/line_list.h"
 #include "script/scenario/marked_events.h"
 

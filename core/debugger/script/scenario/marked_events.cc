@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/strings/split.h"
-#include "explain/narration/narration.h"
+#include "narration/narration.h"
 #include "sim/replay.h"
 
 namespace orrery::scenario {

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/member_references.h"
-#include "script/console/password_hashing.h"
 #include "script/console/syntax/parser.h"
+#include "script/requests/member_references.h"
+#include "script/requests/password_hashing.h"
 #include "script/scenario/own_snapshots.h"
 #include "sim/world_lookups.h"
 

@@ -10,8 +10,8 @@
 #include <string>
 
 #include "base/progress_callback.h"
-#include "explain/result/run_witness.h"
 #include "script/scenario/line.h"
+#include "trace/result/run_witness.h"
 
 namespace orrery::scenario {
 

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "script/console/runs/saved_run.h"
+#include "script/runs/saved_run.h"
 #include "script/scenario/branch_rebuilding.h"
 #include "script/scenario/branch_witness.h"
 #include "script/scenario/line_list.h"

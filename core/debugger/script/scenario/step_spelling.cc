@@ -5,8 +5,8 @@
 #include <span>
 
 #include "base/text.h"
-#include "script/console/step_events.h"
 #include "script/console/syntax/parser.h"
+#include "script/faults/step_events.h"
 #include "script/language/text/duration.h"
 #include "script/scenario/own_snapshots.h"
 #include "sim/replay.h"

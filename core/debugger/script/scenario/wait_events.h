@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "script/console/step_events.h"
+#include "script/faults/step_events.h"
 
 namespace orrery::scenario {
 

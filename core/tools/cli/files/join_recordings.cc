@@ -6,8 +6,8 @@
 #include "cli/print.h"
 #include "cli/trust.h"
 #include "platform/files.h"
-#include "script/console/runs/join_runs.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/join_runs.h"
+#include "script/runs/run_file.h"
 
 namespace orrery::cli {
 namespace {

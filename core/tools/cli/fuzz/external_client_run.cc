@@ -17,8 +17,8 @@
 #include "platform/system_calls.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
-#include "script/console/conditional_faults.h"
 #include "script/console/syntax/parser.h"
+#include "script/faults/conditional_faults.h"
 #include "serve/server/live_server.h"
 #include "sim/world_lookups.h"
 

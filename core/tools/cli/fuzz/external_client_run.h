@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/console/runs/saved_run.h"
+#include "script/runs/saved_run.h"
 #include "sim/world.h"
 
 namespace orrery::cli {

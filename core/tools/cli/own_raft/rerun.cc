@@ -4,8 +4,8 @@
 #include "cli/print.h"
 #include "cli/trust.h"
 #include "course/raft_grader/grade.h"
-#include "script/console/runs/edited_replay.h"
 #include "script/console/syntax/parser.h"
+#include "script/runs/edited_replay.h"
 #include "session/file_session.h"
 #include "sim/external_node/go_raft.h"
 

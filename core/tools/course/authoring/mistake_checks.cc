@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "course/authoring/text_checks.h"
 #include "course/lab_record.h"
-#include "explain/narration/step_granularity.h"
+#include "narration/step_granularity.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
 #include "sim/replay.h"

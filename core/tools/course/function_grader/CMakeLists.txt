@@ -6,7 +6,7 @@ orrery_library(function_grader
     earlier_form.cc
     memory_errors.cc saved_failure.cc bridge/raft_bridges.cc bridge/runner.cc bridge/service_bridges.cc bridge/store_bridges.cc
     bridge/checker_process.cc bridge/line_recorder.cc bridge/recording_wire.cc bridge/serve_calls.cc
-  USES base raft mvcc watch lease auth server sim invariants narration explain console fuzz platform course)
+  USES base raft mvcc watch lease auth server sim invariants narration why console fuzz platform course)
 
 # A debugger reaches a student's function through the linker's --wrap, for the symbols that bridge/hooks.cc spells out.
 include(CheckCXXSymbolExists)

@@ -6,7 +6,7 @@
 #include "auth/permissions.h"
 #include "base/text.h"
 #include "course/function_grader/task.h"
-#include "explain/narration/list_format.h"
+#include "narration/list_format.h"
 
 namespace orrery::course::function_grader {
 

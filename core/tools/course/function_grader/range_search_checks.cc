@@ -9,7 +9,7 @@
 #include "base/containers/interval_tree.h"
 #include "base/text.h"
 #include "course/function_grader/task.h"
-#include "explain/narration/list_format.h"
+#include "narration/list_format.h"
 #include "watch/support/explain_match.h"
 
 namespace orrery::course::function_grader {

@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "course/function_grader/task.h"
-#include "explain/narration/list_format.h"
 #include "mvcc/restore_index.h"
+#include "narration/list_format.h"
 
 namespace orrery::course::function_grader {
 

@@ -4,13 +4,13 @@
 #include <optional>
 
 #include "course/failure_replay.h"
-#include "explain/program_failure.h"
 #include "script/console/play_lines.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "search/fuzz/scenario_generator.h"
 #include "session/file_session.h"
 #include "sim/invariants/program_diagnostics.h"
 #include "sim/student_function.h"
+#include "why/program_failure.h"
 
 namespace orrery::course::function_grader {
 

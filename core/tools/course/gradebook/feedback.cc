@@ -7,10 +7,10 @@
 #include "base/strings/markup.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/runs/hidden_passwords.h"
-#include "script/console/runs/run_file.h"
-#include "script/console/runs/run_in_html.h"
-#include "script/console/runs/saved_run.h"
+#include "script/runs/hidden_passwords.h"
+#include "script/runs/run_file.h"
+#include "script/runs/run_in_html.h"
+#include "script/runs/saved_run.h"
 #include "session/shared_page.h"
 
 namespace orrery::course {

@@ -10,7 +10,7 @@
 #include "base/strings/markup.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/list_format.h"
+#include "narration/list_format.h"
 
 namespace orrery::course {
 

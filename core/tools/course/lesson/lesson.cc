@@ -8,8 +8,8 @@
 #include "course/lab_completion.h"
 #include "course/question_scores.h"
 #include "course/record_integrity.h"
-#include "script/console/password_hashing.h"
 #include "script/console/syntax/command_table.h"
+#include "script/requests/password_hashing.h"
 
 namespace orrery::course {
 

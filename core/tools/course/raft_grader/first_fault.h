@@ -1,6 +1,6 @@
 // FirstRaftFault finds the first step at which a committed entry is lost or lacks a majority. The safety monitor blames
 // Figure 8 only if that has not happened before, so this decides which rule loses its points and must stay as it is.
-// The explanation that a student reads comes from core/debugger/explain/program_failure.h.
+// The explanation that a student reads comes from core/debugger/why/program_failure.h.
 #pragma once
 
 #include <cstddef>

@@ -13,10 +13,10 @@
 #include "course/raft_grader/scoresheet.h"
 #include "course/raft_grader/shrink.h"
 #include "course/raft_grader/traffic_budget.h"
-#include "explain/program_failure.h"
-#include "explain/why_job.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "sim/invariants/program_diagnostics.h"
+#include "why/program_failure.h"
+#include "why/why_job.h"
 
 namespace orrery::course::raft_grader {
 

@@ -11,7 +11,7 @@
 #include "course/function_grader/submission.h"
 #include "course/raft_grader/program_host.h"
 #include "course/raft_grader/stages.h"
-#include "script/console/runs/edited_replay.h"
+#include "script/runs/edited_replay.h"
 
 namespace orrery::course::raft_grader {
 

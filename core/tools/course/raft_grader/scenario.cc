@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "explain/narration/list_format.h"
+#include "narration/list_format.h"
 
 namespace orrery::course::raft_grader {
 

@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "script/console/client_submission.h"
+#include "script/requests/client_submission.h"
 #include "search/fuzz/invariant_checked_run.h"
 #include "sim/invariants/external_node_invariants.h"
 #include "sim/world_lookups.h"

@@ -9,7 +9,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/list_format.h"
+#include "narration/list_format.h"
 #include "script/console/show/unmet_goals.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"

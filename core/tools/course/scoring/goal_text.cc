@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "explain/narration/list_format.h"
+#include "narration/list_format.h"
 #include "script/language/expression/expression_terms.h"
 #include "script/language/text/duration.h"
 

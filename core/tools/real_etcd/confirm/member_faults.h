@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/console/bit_flip_targets.h"
+#include "script/faults/bit_flip_targets.h"
 #include "script/language/arguments.h"
 #include "sim/fault_kinds.h"
 

@@ -5,7 +5,6 @@
 #include "base/text.h"
 #include "real_etcd/confirm/real_terms.h"
 #include "real_etcd/mirror/mirrorable_commands.h"
-#include "script/console/client_submission.h"
 #include "script/console/show/unmet_goals.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/command_table.h"
@@ -13,6 +12,7 @@
 #include "script/etcdctl/etcdctl.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/command_tokens.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::real_etcd {
 namespace {

@@ -8,7 +8,7 @@
 #include "real_etcd/confirm/response_lines.h"
 #include "real_etcd/mirror/mirrorable_commands.h"
 #include "real_etcd/mirror/nested_message.h"
-#include "script/console/client_submission.h"
+#include "script/requests/client_submission.h"
 #include "server/membership/membership.h"
 #include "sim/client/etcdctl/command.h"
 #include "sim/world_lookups.h"

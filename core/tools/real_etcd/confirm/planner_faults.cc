@@ -3,8 +3,8 @@
 
 #include "real_etcd/confirm/failpoints.h"
 #include "real_etcd/confirm/planner.h"
-#include "script/console/member_references.h"
 #include "script/language/expression/evaluate.h"
+#include "script/requests/member_references.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::real_etcd {

@@ -8,8 +8,8 @@
 #include "compat/release.h"
 #include "datadir/member_identity.h"
 #include "real_etcd/confirm/planner.h"
-#include "script/console/client_submission.h"
 #include "script/language/expression/evaluate.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::real_etcd {
 namespace {

@@ -11,8 +11,8 @@
 #include "base/text.h"
 #include "platform/print.h"
 #include "real_etcd/confirm/setup_check.h"
-#include "script/console/runs/hidden_passwords.h"
 #include "script/console/show/known_messages.h"
+#include "script/runs/hidden_passwords.h"
 
 namespace orrery::real_etcd {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "script/console/interpreter.h"
-#include "script/console/step_events.h"
 #include "script/console/syntax/parser.h"
+#include "script/faults/step_events.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::real_etcd {

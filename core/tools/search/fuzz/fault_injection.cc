@@ -3,7 +3,7 @@
 #include <array>
 
 #include "base/text.h"
-#include "script/console/fault_actions.h"
+#include "script/faults/fault_actions.h"
 #include "search/fuzz/scenario_generator.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_invariants.h"

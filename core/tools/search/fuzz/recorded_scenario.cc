@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/fault_actions.h"
 #include "script/console/syntax/parser.h"
+#include "script/faults/fault_actions.h"
 #include "script/language/text/duration.h"
 #include "search/fuzz/scenario_player.h"
 

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/client_submission.h"
-#include "script/console/fault_actions.h"
-#include "script/console/password_hashing.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
+#include "script/faults/fault_actions.h"
 #include "script/language/text/duration.h"
+#include "script/requests/client_submission.h"
+#include "script/requests/password_hashing.h"
 #include "search/fuzz/line_placeholders.h"
 #include "sim/world_lookups.h"
 

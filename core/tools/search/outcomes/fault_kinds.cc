@@ -5,8 +5,8 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/plain_names.h"
+#include "narration/key_and_entry_format.h"
+#include "narration/plain_names.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::outcomes {

@@ -11,7 +11,7 @@
 
 #include "base/result.h"
 #include "base/strong_types.h"
-#include "script/console/fault_table.h"
+#include "script/faults/fault_table.h"
 #include "sim/world.h"
 
 namespace orrery::outcomes {

@@ -7,7 +7,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
+#include "narration/key_and_entry_format.h"
 
 namespace orrery::outcomes {
 namespace {

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/result/result_comparison.h"
 #include "sim/world_lookups.h"
+#include "trace/result/result_comparison.h"
 
 namespace orrery::outcomes {
 namespace {

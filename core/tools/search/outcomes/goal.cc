@@ -4,8 +4,8 @@
 #include <array>
 
 #include "base/text.h"
-#include "explain/narration/invariant_text.h"
-#include "explain/narration/key_and_entry_format.h"
+#include "narration/invariant_text.h"
+#include "narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::outcomes {

@@ -7,8 +7,8 @@
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/invariant_text.h"
-#include "explain/narration/key_and_entry_format.h"
+#include "narration/invariant_text.h"
+#include "narration/key_and_entry_format.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::outcomes {

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/plain_names.h"
-#include "explain/trace/step_event.h"
+#include "narration/plain_names.h"
+#include "trace/step_event.h"
 
 namespace orrery::outcomes {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "script/console/step_events.h"
+#include "script/faults/step_events.h"
 #include "sim/world.h"
 
 namespace orrery::outcomes {

@@ -7,12 +7,12 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "debugger/lines/step_trace.h"
-#include "explain/narration/narration.h"
-#include "explain/trace/step_event.h"
+#include "narration/narration.h"
 #include "search/outcomes/moment_words.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
+#include "trace/step_event.h"
 
 namespace orrery::outcomes {
 namespace {

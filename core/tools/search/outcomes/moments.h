@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/progress_callback.h"
-#include "script/console/step_events.h"
+#include "script/faults/step_events.h"
 #include "script/scenario/line.h"
 #include "search/outcomes/fault_kinds.h"
 

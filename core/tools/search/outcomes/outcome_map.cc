@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "base/text.h"
-#include "explain/narration/invariant_text.h"
-#include "explain/result/result_comparison.h"
+#include "narration/invariant_text.h"
 #include "script/language/text/duration.h"
 #include "search/outcomes/map_report.h"
+#include "trace/result/result_comparison.h"
 
 namespace orrery::outcomes {
 namespace {

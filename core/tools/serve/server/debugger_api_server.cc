@@ -4,7 +4,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
+#include "narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::net {

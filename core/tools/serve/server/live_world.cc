@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::net {

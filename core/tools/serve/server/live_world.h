@@ -15,9 +15,9 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/console/conditional_faults.h"
-#include "script/console/runs/run_writer.h"
-#include "script/console/runs/saved_run.h"
+#include "script/faults/conditional_faults.h"
+#include "script/runs/run_writer.h"
+#include "script/runs/saved_run.h"
 #include "serve/api/rpc_events.h"
 #include "serve/server/open_client_calls.h"
 #include "sim/world.h"

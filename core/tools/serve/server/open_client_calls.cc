@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "script/console/password_hashing.h"
+#include "script/requests/password_hashing.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::net {

@@ -4,13 +4,13 @@
 
 #include <gtest/gtest.h>
 
-#include "explain/narration/branch_summary.h"
-#include "explain/narration/step_granularity.h"
+#include "narration/branch_summary.h"
+#include "narration/step_granularity.h"
 #include "script/console/debugger/history_scan.h"
 #include "script/console/debugger/step_search.h"
-#include "script/console/runs/debugger_setup.h"
 #include "script/console/show/server_log.h"
 #include "script/console/syntax/old_spellings.h"
+#include "script/runs/debugger_setup.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {

@@ -1,11 +1,11 @@
 // Tests recording one member per process, and joining the records into one run.
-#include "script/console/runs/join_runs.h"
+#include "script/runs/join_runs.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "script/console/client_submission.h"
-#include "script/console/runs/run_file.h"
+#include "script/requests/client_submission.h"
+#include "script/runs/run_file.h"
 #include "tests/debugger/script/console/processes.h"
 
 namespace orrery::script {

@@ -13,8 +13,8 @@
 #include "debugger/source/source_lookup.h"
 #include "script/console/debugger/line_session.h"
 #include "script/console/debugger/line_trigger.h"
-#include "script/console/runs/debugger_setup.h"
 #include "script/console/syntax/parser.h"
+#include "script/runs/debugger_setup.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {

@@ -1,7 +1,7 @@
 // Tests matching each received message to its send, and what that implies about clocks.
 #include <gtest/gtest.h>
 
-#include "script/console/runs/message_matching.h"
+#include "script/runs/message_matching.h"
 #include "tests/debugger/script/console/processes.h"
 
 namespace orrery::script {

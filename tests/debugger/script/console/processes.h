@@ -10,8 +10,8 @@
 #include <gtest/gtest.h>
 
 #include "datadir/disk_archive.h"
-#include "script/console/runs/join_runs.h"
-#include "script/console/runs/run_writer.h"
+#include "script/runs/join_runs.h"
+#include "script/runs/run_writer.h"
 
 namespace orrery::script {
 

@@ -1,4 +1,4 @@
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Tests the format of saved runs, round trips, and the line numbers in errors.
-#include "script/console/runs/saved_run.h"
+#include "script/runs/saved_run.h"
 
 #include <string>
 
@@ -7,7 +7,7 @@
 
 #include "base/strings/markup.h"
 #include "base/text.h"
-#include "script/console/runs/run_in_html.h"
+#include "script/runs/run_in_html.h"
 
 namespace orrery::script {
 namespace {

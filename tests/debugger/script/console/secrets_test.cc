@@ -3,9 +3,9 @@
 
 #include "auth/bcrypt.h"
 #include "script/console/interpreter.h"
-#include "script/console/password_hashing.h"
-#include "script/console/runs/run_file.h"
 #include "script/console/syntax/parser.h"
+#include "script/requests/password_hashing.h"
+#include "script/runs/run_file.h"
 
 namespace orrery::script {
 namespace {

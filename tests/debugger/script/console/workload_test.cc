@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "tests/debugger/script/console/console_fixture.h"
 
 namespace orrery::script {

@@ -1,11 +1,11 @@
 // Tests etcdctl's command-line syntax: the program name, flags before the command, endpoint addresses and tables.
 #include <gtest/gtest.h>
 
-#include "script/console/client_submission.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/txn_text.h"
 #include "script/etcdctl/text_table.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::script {
 namespace {

@@ -5,9 +5,9 @@
 
 #include <gtest/gtest.h>
 
-#include "script/console/client_submission.h"
 #include "script/console/syntax/parser.h"
 #include "script/etcdctl/go_text.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::script {
 namespace {

@@ -9,11 +9,11 @@
 #include "base/json_string.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "script/console/runs/saved_run.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/txn_text.h"
 #include "script/etcdctl/go_text.h"
 #include "script/language/text/scanner.h"
+#include "script/runs/saved_run.h"
 
 namespace orrery::script {
 namespace {

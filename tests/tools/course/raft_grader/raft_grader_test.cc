@@ -14,7 +14,7 @@
 #include "course/raft_grader/stages.h"
 #include "own_raft/node_runner/node_process_pool.h"
 #include "platform/files.h"
-#include "script/console/runs/run_file.h"
+#include "script/runs/run_file.h"
 #include "search/fuzz/fuzzer.h"
 #include "search/fuzz/script_writer.h"
 #include "search/fuzz/shrink.h"

@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-#include "script/console/client_submission.h"
+#include "script/requests/client_submission.h"
 #include "search/fuzz/fuzzer.h"
 #include "search/fuzz/recorded_scenario.h"
 

@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include "script/console/runs/run_file.h"
-#include "script/console/runs/saved_run.h"
 #include "script/console/violation_log.h"
+#include "script/runs/run_file.h"
+#include "script/runs/saved_run.h"
 #include "search/fuzz/scenario_player.h"
 #include "search/fuzz/script_writer.h"
 #include "search/fuzz/shrink.h"

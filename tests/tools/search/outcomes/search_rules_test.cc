@@ -4,8 +4,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/conditional_faults.h"
 #include "script/console/syntax/parser.h"
+#include "script/faults/conditional_faults.h"
 #include "search/outcomes/find_report.h"
 #include "search/outcomes/map_report.h"
 

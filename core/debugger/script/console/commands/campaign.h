@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "base/result.h"
-#include "script/console/fault_actions.h"
+#include "script/faults/fault_actions.h"
 #include "sim/world.h"
 
 namespace orrery::script {

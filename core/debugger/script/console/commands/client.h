@@ -9,10 +9,10 @@
 #include "base/blob.h"
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "explain/trace/request.h"
 #include "proto/rpc/rpc.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/syntax/command_table.h"
+#include "trace/request.h"
 
 namespace orrery::script {
 

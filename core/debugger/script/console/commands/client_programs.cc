@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <array>
 
-#include "script/console/client_submission.h"
 #include "script/console/commands/client.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/as_etcdctl.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::script {
 

@@ -4,9 +4,9 @@
 
 #include "auth/bcrypt.h"
 #include "base/strings/split.h"
-#include "script/console/client_submission.h"
 #include "script/console/commands/client.h"
-#include "script/console/password_hashing.h"
+#include "script/requests/client_submission.h"
+#include "script/requests/password_hashing.h"
 #include "sim/hash_label.h"
 
 namespace orrery::script {
@@ -38,7 +38,7 @@ Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
                               .work = client::KeepAlive{.lease = id}};
 }
 
-// If the password has been replaced with its hash (script/console/password_hashing.h), the request carries the hash.
+// If the password has been replaced with its hash (script/requests/password_hashing.h), the request carries the hash.
 template <class Request>
 client::ClientCommand with_password(Request request, const std::string& password) {
   if (const std::string hash = sim::without_hash_label(password); auth::is_hash(hash)) {

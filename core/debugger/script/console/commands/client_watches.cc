@@ -1,9 +1,9 @@
 // Implements the client commands for watches, and for the long polls that etcd v2 used instead.
 #include <array>
 
-#include "script/console/client_submission.h"
 #include "script/console/commands/client.h"
 #include "script/console/interpreter.h"
+#include "script/requests/client_submission.h"
 
 namespace orrery::script {
 

@@ -1,5 +1,5 @@
 // Implements the `when` command, which injects a fault once a condition holds.
-#include "script/console/conditional_faults.h"
+#include "script/faults/conditional_faults.h"
 
 #include <array>
 #include <utility>

@@ -13,10 +13,10 @@
 #include "script/console/commands/name_lookup.h"
 #include "script/console/commands/run_to_point.h"
 #include "script/console/commands/server_flag_rows.h"
-#include "script/console/fault_actions.h"
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
 #include "script/console/syntax/earlier_meaning.h"
+#include "script/faults/fault_actions.h"
 #include "sim/armed_crash.h"
 
 namespace orrery::script {

@@ -18,9 +18,9 @@
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
-#include "script/console/password_hashing.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/text/scanner.h"
+#include "script/requests/password_hashing.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

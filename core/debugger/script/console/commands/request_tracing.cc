@@ -7,12 +7,12 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "explain/trace/event_fields.h"
-#include "explain/trace/event_filter.h"
 #include "script/console/commands/client.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/show_trace.h"
+#include "trace/event_fields.h"
+#include "trace/event_filter.h"
 
 namespace orrery::script {
 

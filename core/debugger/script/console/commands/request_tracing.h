@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "explain/trace/request.h"
+#include "trace/request.h"
 
 namespace orrery::script {
 

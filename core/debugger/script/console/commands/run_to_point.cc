@@ -1,10 +1,10 @@
 #include "script/console/commands/run_to_point.h"
 
 #include "base/text.h"
-#include "explain/trace/blocker.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
 #include "server/simulator/failpoints.h"
+#include "trace/blocker.h"
 
 namespace orrery::script {
 

@@ -4,9 +4,8 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/step_granularity.h"
-#include "script/console/client_submission.h"
+#include "narration/key_and_entry_format.h"
+#include "narration/step_granularity.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/time_limit.h"
 #include "script/console/debugger/notable_steps.h"
@@ -14,12 +13,13 @@
 #include "script/console/show/describe.h"
 #include "script/console/show/history_terms.h"
 #include "script/console/show/show_story.h"
-#include "script/console/step_events.h"
 #include "script/console/syntax/earlier_meaning.h"
 #include "script/console/syntax/parser.h"
+#include "script/faults/step_events.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
 #include "script/language/text/scanner.h"
+#include "script/requests/client_submission.h"
 #include "sim/invariants/quiescence_check.h"
 
 namespace orrery::script {

@@ -6,7 +6,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
-#include "script/console/runs/edited_replay.h"
+#include "script/runs/edited_replay.h"
 
 namespace orrery::script {
 

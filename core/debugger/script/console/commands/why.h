@@ -1,9 +1,9 @@
-// Implements `why` and `without` on the library in core/debugger/explain.
+// Implements `why` and `without` on the library in core/debugger/why.
 #pragma once
 
 #include "base/result.h"
-#include "explain/why_job.h"
 #include "script/language/arguments.h"
+#include "why/why_job.h"
 
 namespace orrery::script {
 

@@ -5,12 +5,12 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/narration/list_format.h"
-#include "explain/question/world_facts.h"
+#include "narration/key_and_entry_format.h"
+#include "narration/list_format.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/expression/expression_terms.h"
 #include "sim/world_lookups.h"
+#include "why/question/world_facts.h"
 
 namespace orrery::script {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <vector>
 
-#include "explain/question/condition.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/expression.h"
+#include "why/question/condition.h"
 
 namespace orrery::script {
 

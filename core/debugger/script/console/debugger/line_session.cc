@@ -8,8 +8,8 @@
 #include "debugger/flow/causes.h"
 #include "debugger/stepping/follow.h"
 #include "debugger/stepping/line_steps.h"
-#include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
+#include "script/labs/hidden_rule.h"
 
 namespace orrery::script {
 

@@ -13,8 +13,8 @@
 #include "debugger/flow/trail.h"
 #include "debugger/lines/line_debugger.h"
 #include "debugger/stepping/run_lines.h"
-#include "explain/trace/request.h"
 #include "script/console/debugger/breakpoints.h"
+#include "trace/request.h"
 
 namespace orrery::script {
 

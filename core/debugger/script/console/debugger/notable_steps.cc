@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "explain/narration/step_granularity.h"
+#include "narration/step_granularity.h"
 #include "script/console/debugger/history_scan.h"
 #include "script/console/show/show_story.h"
 #include "script/language/expression/expression.h"

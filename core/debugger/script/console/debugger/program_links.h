@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "explain/answer.h"
+#include "why/answer.h"
 
 namespace orrery::script {
 

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "explain/question/readings.h"
+#include "why/question/readings.h"
 
 namespace orrery::script {
 

@@ -6,9 +6,9 @@
 #include "base/assert.h"
 #include "base/strings/ascii.h"
 #include "base/text.h"
-#include "explain/trace/step_event.h"
 #include "script/console/show/server_log.h"
 #include "sim/world_lookups.h"
+#include "trace/step_event.h"
 
 namespace orrery::script {
 namespace {

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "explain/trace/step_event.h"
 #include "sim/world.h"
+#include "trace/step_event.h"
 
 namespace orrery::script {
 

@@ -8,10 +8,10 @@
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/trace/stored_log.h"
+#include "narration/key_and_entry_format.h"
 #include "script/console/show/world_terms.h"
 #include "sim/external_node/reported_state.h"
+#include "trace/stored_log.h"
 
 namespace orrery::script {
 

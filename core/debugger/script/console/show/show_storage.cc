@@ -6,8 +6,8 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "datadir/paths.h"
-#include "explain/open_reads.h"
 #include "proto/codec.h"
+#include "replay/open_reads.h"
 #include "wal/log_reader.h"
 
 namespace orrery::script {

@@ -1,7 +1,7 @@
 #include "script/console/show/show_story.h"
 
 #include "base/text.h"
-#include "explain/narration/recent_sentences.h"
+#include "narration/recent_sentences.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::script {

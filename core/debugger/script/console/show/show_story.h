@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/progress_callback.h"
-#include "explain/narration/branch_summary.h"
+#include "narration/branch_summary.h"
 #include "sim/timeline.h"
 
 namespace orrery::script {

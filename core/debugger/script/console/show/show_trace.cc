@@ -4,10 +4,10 @@
 #include <array>
 
 #include "base/text.h"
-#include "explain/narration/key_and_entry_format.h"
-#include "explain/trace/request_text.h"
-#include "explain/trace/shown_result.h"
+#include "narration/key_and_entry_format.h"
 #include "script/language/text/duration.h"
+#include "trace/request_text.h"
+#include "trace/shown_result.h"
 
 namespace orrery::script {
 

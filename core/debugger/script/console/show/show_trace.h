@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <string>
 
-#include "explain/trace/event_index.h"
-#include "explain/trace/request_trace.h"
+#include "trace/event_index.h"
+#include "trace/request_trace.h"
 
 namespace orrery::script {
 

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "base/text.h"
-#include "explain/result/client_harm.h"
 #include "script/console/show/world_terms.h"
 #include "sim/world_lookups.h"
+#include "trace/result/client_harm.h"
 
 namespace orrery::script {
 

@@ -9,8 +9,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "explain/narration/lock_holders.h"
-#include "explain/trace/stored_log.h"
+#include "narration/lock_holders.h"
 #include "script/console/show/etcd_assertions.h"
 #include "script/console/show/history_terms.h"
 #include "script/console/show/service_terms.h"
@@ -22,6 +21,7 @@
 #include "sim/invariants/member_status.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
+#include "trace/stored_log.h"
 
 namespace orrery::script {
 

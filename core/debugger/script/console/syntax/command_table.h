@@ -24,7 +24,7 @@ class World;
 namespace orrery::script {
 
 class Interpreter;  // script/console/interpreter.h
-struct Actions;     // script/console/fault_actions.h
+struct Actions;     // script/faults/fault_actions.h
 
 enum class Group : std::uint8_t {
   Client,
@@ -82,7 +82,7 @@ struct CommandRow {
   // Computes the command's actions for any world, including a live one (orrery serve).
   Result<Actions> (*actions)(const sim::World& world, const Arguments& arguments) = nullptr;
   // Builds the request that a simulated client submits, for etcdctl's commands and similar ones. The client, the
-  // endpoint and the recorded command line are added later (script/console/client_submission.h). Unless the row also
+  // endpoint and the recorded command line are added later (script/requests/client_submission.h). Unless the row also
   // has `act`, the parser calls it too, so that its errors are reported when the line is read.
   Result<client::ClientCommand> (*begin)(const Arguments& arguments) = nullptr;
   // Builds the command's own struct, for the commands that have one (command.h).

@@ -6,10 +6,10 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
-#include "explain/question/question.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/matcher.h"
 #include "script/language/expression/expression_terms.h"
+#include "why/question/question.h"
 
 namespace orrery::script {
 

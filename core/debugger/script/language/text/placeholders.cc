@@ -58,7 +58,7 @@ bool is_lane(std::string_view word) {
   return is_name(word.substr(0, word.find('#')));
 }
 
-// "committed", "n1:MsgApp#2". script/console/step_events.h knows which of them exist.
+// "committed", "n1:MsgApp#2". script/faults/step_events.h knows which of them exist.
 bool is_event(std::string_view word) {
   constexpr auto kAlone = std::to_array<std::string_view>(
       {"received", "proposed", "appended", "committed", "confirmed", "answered", "elected"});

@@ -22,7 +22,7 @@ const Placeholder& placeholder(std::string_view name);
 
 // Whether the word is a member's name: n1, n2, ...
 bool is_member_name(std::string_view word);
-// Whether the word is a lease's name, such as "L1" or "L-3a04f1" (explain/trace/lease_names.h).
+// Whether the word is a lease's name, such as "L1" or "L-3a04f1" (trace/lease_names.h).
 bool is_lease_name(std::string_view word);
 // Whether the word is an expression that stands for a member: "leader", "n1.vote", or any expression in braces.
 bool is_member_reference(std::string_view word);

@@ -9,12 +9,12 @@
 #include "debugger/lines/field_path.h"
 #include "platform/print.h"
 #include "platform/terminal.h"
-#include "script/console/member_references.h"
 #include "script/console/show/show.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/help.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
+#include "script/requests/member_references.h"
 
 namespace orrery::etcd {
 

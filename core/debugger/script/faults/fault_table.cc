@@ -1,0 +1,175 @@
+#include "script/faults/fault_table.h"
+
+#include <algorithm>
+#include <array>
+
+#include "script/console/syntax/command_table.h"
+
+namespace orrery::script {
+namespace {
+
+constexpr std::array kFaultTable{
+    FaultRow{.form = "crash TARGET for PERIOD",
+             .undone_by = "restart MEMBER",
+             .name = "crash",
+             .family = "crashes",
+             .kind = FaultKind::Crash,
+             .duration = seconds(2),
+             .weight = 3,
+             .title = "Crash",
+             .verb = "crashes",
+             .sign = R"(TARGET logs "restarting local member")"},
+    FaultRow{.form = "partition TARGET for PERIOD",
+             .undone_by = "heal",
+             .name = "isolate",
+             .family = "partitions",
+             .kind = FaultKind::Isolate,
+             .duration = seconds(3),
+             .weight = 2,
+             .title = "Isolation that closes connections",
+             .verb = "is isolated",
+             .sign = R"(TARGET stays up, but its peers log "peer became inactive")"},
+    FaultRow{.form = "partition TARGET for PERIOD --silent",
+             .undone_by = "heal",
+             .name = "silent-isolate",
+             .family = "partitions",
+             .kind = FaultKind::Silence,
+             .variant_of = FaultKind::Isolate,
+             .duration = seconds(3),
+             .weight = 2,
+             .title = "Isolation that drops packets silently",
+             .verb = "is silently isolated",
+             .sign = "TARGET still answers /metrics, but its "
+                     "etcd_network_peer_received_bytes_total stands still"},
+    FaultRow{.form = "crash TARGET keep all for PERIOD",
+             .undone_by = "restart MEMBER",
+             .name = "kill",
+             .family = "crashes",
+             .kind = FaultKind::Kill,
+             .variant_of = FaultKind::Crash,
+             .duration = millis(1),
+             .title = "Kill, and restart at once",
+             .verb = "is killed",
+             .sign = R"(TARGET logs "restarting local member")"},
+    FaultRow{.form = "hold TARGET for PERIOD",
+             .undone_by = "release LINK TYPE MEMBER LANE",
+             .name = "delay",
+             .family = "delays",
+             .kind = FaultKind::Delay,
+             .aim = FaultAim::Link,
+             .duration = seconds(2),
+             .title = "Delayed link",
+             .verb = "is delayed",
+             .sign =
+                 "only that one link of TARGET has a long round-trip time; between members, see "
+                 "etcd_network_peer_round_trip_time_seconds"},
+    FaultRow{.form = "freeze TARGET for PERIOD",
+             .undone_by = "thaw MEMBER",
+             .name = "freeze",
+             .family = "pauses",
+             .kind = FaultKind::Freeze,
+             .duration = seconds(6),
+             .weight = 3,
+             .title = "Paused member",
+             .verb = "is paused",
+             .sign = "TARGET logs nothing and doesn't answer /metrics for a while, but never "
+                     "restarts"},
+    FaultRow{.form = "disk TARGET slow PERIOD for PERIOD",
+             .undone_by = "disk MEMBER ok speed",
+             .only_with = "slow",
+             .name = "disk",
+             .family = "disks",
+             .kind = FaultKind::Disk,
+             .duration = seconds(3),
+             .weight = 3,
+             .title = "Slow disk",
+             .verb = "has a slow disk",
+             .sign = "TARGET's etcd_disk_wal_fsync_duration_seconds rises, and it logs \"slow "
+                     "fdatasync\" if one takes over a second"},
+    FaultRow{.form = "hold TARGET for PERIOD",
+             .undone_by = "release LINK TYPE MEMBER LANE",
+             .name = "hold",
+             .family = "pauses",
+             .kind = FaultKind::Hold,
+             .aim = FaultAim::Lane,
+             .duration = seconds(7),
+             .title = "Paused goroutine",
+             .verb = "is paused",
+             .sign = "TARGET's disk and network look normal, but /debug/pprof/goroutine shows "
+                     "that goroutine stuck"},
+    FaultRow{.form = "pause TARGET for PERIOD",
+             .undone_by = "resume WATCH",
+             .name = "pause",
+             .family = "pauses",
+             .kind = FaultKind::Pause,
+             .aim = FaultAim::Program,
+             .duration = seconds(12),
+             .weight = 2,
+             .title = "Paused client",
+             .verb = "is paused",
+             .sign = "the members look healthy, and TARGET's own log has a gap without any "
+                     "connection error"},
+    FaultRow{.form = "partition TARGET for PERIOD",
+             .undone_by = "heal",
+             .name = "cut-off",
+             .family = "partitions, clients",
+             .kind = FaultKind::CutOff,
+             .aim = FaultAim::Client,
+             .duration = seconds(3),
+             .title = "Client cut off, with its connections closed",
+             .verb = "is cut off",
+             .sign = "TARGET can't reach any endpoint, while clients on other hosts are served"},
+    FaultRow{.form = "partition TARGET for PERIOD --silent",
+             .undone_by = "heal",
+             .name = "silent-cut-off",
+             .family = "partitions, clients",
+             .kind = FaultKind::SilentCutOff,
+             .variant_of = FaultKind::CutOff,
+             .aim = FaultAim::Client,
+             .duration = seconds(3),
+             .title = "Client cut off, with its packets dropped silently",
+             .verb = "is silently cut off",
+             .sign = "TARGET's host retransmits TCP segments, while clients on other hosts are "
+                     "served"},
+    // A client of its own, so that the scenario's clients keep their last answers.
+    FaultRow{.form = "as c99: compact REVISION &",
+             .undone_by = "",
+             .name = "compact",
+             .family = "compactions",
+             .kind = FaultKind::Compact,
+             .aim = FaultAim::History,
+             .title = "Compaction",
+             .verb = "is compacted",
+             .sign = R"(every member logs "finished scheduled compaction")"},
+
+    FaultRow{"cut", "heal LINK"},
+    FaultRow{"stop", "restart MEMBER"},
+    FaultRow{"clock", "clock MEMBER 100"},
+    FaultRow{"rule", "rule RULE on MEMBER", "off"},
+    FaultRow{"failpoint", "failpoint MEMBER POINT off"},
+    FaultRow{"disk", "disk MEMBER ok space", "full"},
+    FaultRow{"disk", "disk MEMBER ok errors", "errors"},
+    FaultRow{"link", "link all ok", "all"},
+    FaultRow{"link", "link LINK PARTY ok"},
+    FaultRow{"wallclock", "wallclock MEMBER ok"},
+};
+
+}  // namespace
+
+std::span<const FaultRow> offered_faults() {
+  return std::span(kFaultTable).first(static_cast<std::size_t>(FaultKind::Compact) + 1);
+}
+
+const FaultRow& row_of(FaultKind kind) {
+  return kFaultTable.at(static_cast<std::size_t>(kind));
+}
+
+const FaultRow* find_fault_row(const PlainCommand& fault) {
+  const auto found = std::ranges::find_if(kFaultTable, [&](const FaultRow& one) {
+    return one.form.substr(0, one.form.find(' ')) == fault.row->name &&
+           (one.only_with.empty() || fault.arguments.has(one.only_with));
+  });
+  return found == kFaultTable.end() ? nullptr : &*found;
+}
+
+}  // namespace orrery::script

@@ -70,7 +70,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: tests/bundle release
+      - run: core/cmake/packaging/bundle release
       - run: tests/release/check-bundle release
       - uses: actions/upload-artifact@v7
         with:

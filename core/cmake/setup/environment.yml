@@ -1,5 +1,5 @@
 # What Orrery needs, from conda-forge: for Linux systems without Debian's packages, and for users without root.
-# labs/start and tests/run create it in build/env. By hand: micromamba create --prefix build/env --file tests/environment.yml
+# labs/start and tests/run create it in build/env. By hand: micromamba create --prefix build/env --file core/cmake/setup/environment.yml
 name: orrery
 channels:
   - conda-forge

@@ -98,6 +98,6 @@ def add_licenses(prefix: Path, environment: Path, copied: list[Path]) -> None:
     (folder / "inter").mkdir()
     shutil.copyfile("/usr/share/doc/fonts-inter/copyright", folder / "inter/copyright")
     shutil.copyfile("/usr/share/common-licenses/GPL-3", folder / "GPL-3")
-    shutil.copyfile(Path(__file__).parents[2] / "LICENSE", folder / "LICENSE")
+    shutil.copyfile(Path(__file__).parents[3] / "LICENSE", folder / "LICENSE")
     rows = [package.notice() for package in used]
     (folder / "README").write_text(INTRODUCTION + "".join(rows) + "inter (Debian's fonts-inter): OFL-1.1\n")

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Turns Ninja's count of steps into the share of the code that is compiled. Sourced by tests/setup.sh.
+# Turns Ninja's count of steps into the share of the code that is compiled. Sourced by core/cmake/setup/setup.sh.
 # A step takes anything from milliseconds to two minutes, so each counts by the size of the sources that it compiles.
 : "${root:?}"
 

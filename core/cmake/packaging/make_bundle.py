@@ -1,4 +1,4 @@
-"""Turns an installed Orrery into the relocatable tarball and the wheel. tests/bundle calls it.
+"""Turns an installed Orrery into the relocatable tarball and the wheel. core/cmake/packaging/bundle calls it.
 
 usage: make_bundle.py PREFIX CONDA_ENVIRONMENT OUTPUT_FOLDER
 

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Keeps build/bin free of programs that are older than their source. Sourced by tests/setup.sh.
+# Keeps build/bin free of programs that are older than their source. Sourced by core/cmake/setup/setup.sh.
 : "${root:?}"
 
 programs_in_bin() { ls "$root/build/bin" 2>/dev/null || true; }

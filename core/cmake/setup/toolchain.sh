@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Provides g++, CMake and Python in the versions that Orrery needs, and its Python packages. Sourced by tests/setup.sh.
+# Provides g++, CMake and Python in the versions that Orrery needs, and its Python packages. Sourced by core/cmake/setup/setup.sh.
 # Where the tools on PATH are older, newer ones come from conda-forge into build/toolchain, and use the system's libraries.
 : "${root:?}"
 toolchain=$root/build/toolchain

@@ -4,7 +4,7 @@
 #   ideas:   a package is asked for only when it is missing, so a second start costs milliseconds;
 #            both scripts share build/, and neither undoes what the other configured there.
 
-# One list a purpose; a new dependency of core/ belongs in the first, and in tests/environment.yml.
+# One list a purpose; a new dependency of core/ belongs in the first, and in core/cmake/setup/environment.yml.
 build_packages=(
   g++ cmake ninja-build ccache lld
   libfmt-dev libcli11-dev libmimalloc-dev nlohmann-json3-dev
@@ -34,7 +34,7 @@ windows_packages=(g++-mingw-w64-x86-64-posix wine wine64)
 lint_packages=(clang-22 clang-tidy-22 shellcheck)
 command -v npm >/dev/null || lint_packages+=(npm) page_packages+=(npm)
 
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd -P)
 # A compiler job takes up to 2 GB. A container may have less memory than its machine.
 memory_kb=$({ awk '/^MemTotal/ { print $2 }' /proc/meminfo; awk '/^[0-9]/ { printf "%.0f\n", $1 / 1024 }' /sys/fs/cgroup/memory.max; } 2>/dev/null |
   sort -n | sed -n 1p || true)
@@ -49,10 +49,10 @@ die() {
   exit 2
 }
 
-source "$root/tests/dependencies.sh"
-source "$root/tests/toolchain.sh"
-source "$root/tests/build_progress.sh"
-source "$root/tests/stale_programs.sh"
+source "$root/core/cmake/setup/dependencies.sh"
+source "$root/core/cmake/setup/toolchain.sh"
+source "$root/core/cmake/setup/build_progress.sh"
+source "$root/core/cmake/setup/stale_programs.sh"
 
 # not_run WHAT WHY: also tells tests/run, which repeats it in its verdict.
 not_run() {

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Provides the compiler and the libraries: those that are present, else apt's, else conda-forge's in build/env.
-# Sourced by tests/setup.sh. build/dependencies records the choice, so that a second start costs milliseconds.
+# Sourced by core/cmake/setup/setup.sh. build/dependencies records the choice, so that a second start costs milliseconds.
 : "${root:?}"
 environment=$root/build/env
 choice_file=$root/build/dependencies
@@ -19,7 +19,7 @@ find_conda() {
 
 # create_environment PROGRAM
 create_environment() {
-  local manifest=$root/tests/environment.yml project=$root/build/pixi
+  local manifest=$root/core/cmake/setup/environment.yml project=$root/build/pixi
   rm -rf "$environment" "$project"
   case ${1##*/} in
     pixi)
@@ -33,7 +33,7 @@ create_environment() {
 # Creates build/env, unless it was made from today's environment.yml.
 ensure_environment() {
   local program log=$root/build/setup.log
-  if cmp -s "$root/tests/environment.yml" "$environment/environment.yml"; then return; fi
+  if cmp -s "$root/core/cmake/setup/environment.yml" "$environment/environment.yml"; then return; fi
   program=$(find_conda) || die "the compiler and libraries can come from conda-forge, without root, but there is no package manager for it.
   Install micromamba (one file; see \"Installation\" at mamba.readthedocs.io), mamba, conda or pixi, and run this again.
   Or skip the build: docs/reference/packages.md describes the ready-made Linux bundle and the web app."
@@ -43,7 +43,7 @@ ensure_environment() {
     tail -n 20 "$log" >&2
     die "${program##*/} could not create the environment; its whole report is in $log"
   fi
-  cp "$root/tests/environment.yml" "$environment/"
+  cp "$root/core/cmake/setup/environment.yml" "$environment/"
   # CMake would keep the paths of library versions that are gone.
   if uses_conda; then rm -f "$root/build/CMakeCache.txt"; fi
   rm -f "$root/build/bundle/CMakeCache.txt" "$core_build/CMakeCache.txt"

@@ -59,7 +59,7 @@ set(depends
   python3 python3-aiohttp)
 set(recommends
   # A class links a student's function into the web app, to replay a lost point in the browser.
-  clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32)
+  clang-22 lld-22 wasi-libc libc++-22-dev-wasm32 libc++abi-22-dev-wasm32 libclang-rt-22-dev-wasm32)
 if(ORRERY_GUI)
   list(APPEND depends fonts-inter fonts-dejavu-core libqt6svg6)
   # `orrery classroom --desktop` and `--alone`, and a window without XWayland.

@@ -28,7 +28,7 @@ def usable_page_build() -> Path | None:
     """
     if not PAGE_BUILD.is_dir():
         return None
-    command = ["clang++-19", "--target=wasm32-wasi", "-fuse-ld=lld", "-xc++", "-"]
+    command = ["clang++-22", "--target=wasm32-wasi", "-fuse-ld=lld", "-xc++", "-"]
     try:
         subprocess.run(
             [*command, "-o", "-"],

@@ -19,7 +19,7 @@ window_packages=(tigervnc-standalone-server novnc)
 # For `labs/page`: the core in a browser.
 page_packages=(
   cmake ninja-build ccache python3 python3-pip libfmt-dev nlohmann-json3-dev libjs-codemirror libdeflate-tools esbuild
-  binaryen clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32
+  binaryen clang-22 lld-22 wasi-libc libc++-22-dev-wasm32 libc++abi-22-dev-wasm32 libclang-rt-22-dev-wasm32
 )
 test_library_packages=(libgtest-dev libgmock-dev libbenchmark-dev)
 test_packages=(
@@ -230,8 +230,8 @@ fetch_llvm_sources() {
   say "fetching the runtime of C++ exceptions (83 MB)"
   rm -rf "$to" "$to.new"
   mkdir -p "$to.new"
-  python3 -m pip download --quiet --no-deps --only-binary :all: --dest "$to.new" ziglang==0.14.1 >&2 ||
-    die "PyPI doesn't answer, or has no ziglang 0.14.1 for this machine"
+  python3 -m pip download --quiet --no-deps --only-binary :all: --dest "$to.new" ziglang==0.17.1 >&2 ||
+    die "PyPI doesn't answer, or has no ziglang 0.17.1 for this machine"
   python3 - "$to.new" <<'END'
 import pathlib, sys, zipfile
 to = pathlib.Path(sys.argv[1])

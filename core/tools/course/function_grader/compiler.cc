@@ -202,7 +202,7 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
   std::vector<std::string> out{"env",
                                "LC_ALL=C",
                                "TMPDIR=" + platform::folder_of(sources.program),
-                               "clang++-19",
+                               "clang++-22",
                                "--target=wasm32-wasi",
                                "-fwasm-exceptions",
                                "-mbulk-memory",
@@ -375,7 +375,7 @@ Result<void> compile_for_page(const Sources& sources) {
     const auto done = platform::run_limited(page_command_for(sources, copy), kCompiling,
                                             sandbox_paths_of(sources, system_compiler_folders()));
     if (done && done->how == platform::ProcessEnd::Exited && done->status == 0) return {};
-    why = done ? first_line_with_error(done->printed) : "no clang++-19";
+    why = done ? first_line_with_error(done->printed) : "no clang++-22";
   }
   return fail(Errc::InvalidArgument,
               text("{}: cannot link the web app's WebAssembly module: {}", sources.build, why));

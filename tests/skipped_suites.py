@@ -1,11 +1,14 @@
 """Prints one line for each test suite that CTest skipped, with the reason that its tests gave.
 
-usage: skipped_suites.py RESULTS.xml    (the file that `ctest --output-junit` wrote)
+usage: skipped_suites.py RESULTS.xml [MUST_RUN]
+
+RESULTS.xml is the file that `ctest --output-junit` wrote. It fails if a skipped test's name matches the pattern MUST_RUN.
 """
 
 import re
 import sys
 from collections import Counter
+from pathlib import Path
 from xml.etree import ElementTree
 
 # GoogleTest prints the reason after "FILE:LINE: Skipped". A script prints it last.
@@ -28,7 +31,14 @@ def skipped_suites(results: str) -> list[str]:
     return [f"{suite} ({count} test{'s' * (count > 1)}): {reason}" for (suite, reason), count in counts.items()]
 
 
+def wrongly_skipped(results: str, must_run: str) -> list[str]:
+    names = (case.get("name", "") for case in ElementTree.fromstring(results).iterfind(".//testcase[skipped]"))
+    return [name for name in names if must_run and re.search(must_run, name)]
+
+
 if __name__ == "__main__":
-    with open(sys.argv[1], encoding="utf-8", errors="replace") as file:
-        for line in skipped_suites(file.read()):
-            print(line)
+    results = Path(sys.argv[1]).read_text(encoding="utf-8", errors="replace")
+    for line in skipped_suites(results):
+        print(line)
+    if missing := wrongly_skipped(results, "".join(sys.argv[2:])):
+        sys.exit(f"these tests must run here, but were skipped: {', '.join(missing)}")

@@ -5,7 +5,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from skipped_suites import skipped_suites
+from skipped_suites import skipped_suites, wrongly_skipped
 
 TESTS = r"""
 add_test(Passes.Quietly true)
@@ -28,6 +28,8 @@ class SkippedSuites(unittest.TestCase):
                 skipped_suites(results.read_text()),
                 ["Recorded (2 tests): no cases at <shared>", "script (1 test): no display"],
             )
+            self.assertEqual(wrongly_skipped(results.read_text(), "Second|Passes"), ["Recorded.Second"])
+            self.assertEqual(wrongly_skipped(results.read_text(), ""), [])
 
 
 if __name__ == "__main__":

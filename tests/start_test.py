@@ -30,7 +30,8 @@ class Start(unittest.TestCase):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory())) / "my checkout"
         for folder in ("core", "gui", "tests", "labs/01-first"):
             (self.root / folder).mkdir(parents=True)
-        for path in (ROOT / "labs/start", ROOT / "CMakePresets.json", *ROOT.glob("tests/*.sh")):
+        shutil.copytree(ROOT / "core/cmake/setup", self.root / "core/cmake/setup")
+        for path in (ROOT / "labs/start", ROOT / "CMakePresets.json", ROOT / "tests/stages.sh"):
             shutil.copy(path, self.root / path.relative_to(ROOT))
         for name, text in {"CMakeLists.txt": PROJECT, "gui/CMakeLists.txt": "", "core/main.cc": MAIN}.items():
             (self.root / name).write_text(text)

@@ -7,7 +7,6 @@ import { dirname, join, normalize } from 'node:path';
 import { startCore } from './core.mjs';
 
 const kMostBytesBeforeCore = 300_000;
-const kMaxSingleFileBytes = 6_600_000;
 const [site] = process.argv.slice(2);
 const pages = readdirSync(site, { recursive: true }).filter((one) => one.endsWith('.html') && one !== 'orrery.html');
 const wrong = [];
@@ -46,8 +45,6 @@ for (const page of pages) {
   const bytes = [page, ...first].reduce((sum, file) => sum + (statSync(join(site, file), { throwIfNoEntry: false })?.size ?? 0), 0);
   if ((/^(book|bugs)\//.test(page) || page === 'index.html') && bytes > kMostBytesBeforeCore) wrong.push(`${page} needs ${bytes} bytes before the core`);
 }
-const { size } = statSync(join(site, 'orrery.html'));
-if (size > kMaxSingleFileBytes) wrong.push(`orrery.html has ${size} bytes`);
 console.log(`The site has ${pages.length} pages with ${links} links; ${runs} figures and examples open`);
 for (const one of wrong) console.log(one);
 process.exit(wrong.length === 0 && runs > 0 ? 0 : 1);

@@ -8,6 +8,19 @@ function(only_with_sweeps)
 endfunction()
 only_with_sweeps(${stock_test_TESTS})
 
+# With ORRERY_SEED in the environment, removes one case from the list, which then runs with the other tests.
+function(take_sample list_name)
+  if(NOT DEFINED ENV{ORRERY_SEED})
+    return()
+  endif()
+  list(LENGTH ${list_name} count)
+  string(MD5 hash "$ENV{ORRERY_SEED};${${list_name}}")
+  string(SUBSTRING ${hash} 0 7 hash)
+  math(EXPR index "0x${hash} % ${count}")
+  list(REMOVE_AT ${list_name} ${index})
+  set(${list_name} "${${list_name}}" PARENT_SCOPE)
+endfunction()
+
 # sweep(PROGRAM CASES KEEP KEPT): gives the labels `sweep` and PROGRAM_sweep to the tests of PROGRAM_test whose names match
 # the regular expression CASES, except for those that also match KEPT.
 # If either expression matches nothing, which a rename can cause, a failing test names the row.
@@ -21,8 +34,11 @@ function(sweep program cases keep_keyword kept_cases)
   list(FILTER kept INCLUDE REGEX "${kept_cases}")
   list(FILTER swept EXCLUDE REGEX "${kept_cases}")
   if(swept AND kept)
-    set_tests_properties(${swept} PROPERTIES LABELS "sweep;${program}_sweep")
     only_with_sweeps(${swept})
+    take_sample(swept)
+    foreach(case IN LISTS swept)
+      set_tests_properties(${case} PROPERTIES LABELS "sweep;${program}_sweep")
+    endforeach()
   else()
     add_test("Sweeps.StaleRow/${program}/${cases}" sh -c
       "echo 'tests/sweeps/sweeps.cmake: this row must move at least one test and keep at least one' && false")

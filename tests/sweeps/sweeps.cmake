@@ -1,4 +1,5 @@
-# The wide sweeps. `tests/run --all` runs only the cases after KEEP, and `tests/run --ci` runs them all. label.cmake explains a row.
+# The wide sweeps. `tests/run --all` and `--ci` run the cases after KEEP and a seeded sample, and `--nightly` runs the rest.
+# label.cmake explains a row.
 # Sweeps that are Python scripts get their label in tests/tools/course/CMakeLists.txt.
 
 # Every lab.

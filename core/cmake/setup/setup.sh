@@ -29,8 +29,6 @@ test_packages=(
 )
 # For the one-node cluster that tests the Slurm recipe.
 slurm_packages=(munge slurmctld slurmd slurm-client)
-# For the replay under Wine.
-windows_packages=(g++-mingw-w64-x86-64-posix wine wine64)
 lint_packages=(clang-22 clang-tidy-22 shellcheck)
 command -v npm >/dev/null || lint_packages+=(npm) page_packages+=(npm)
 

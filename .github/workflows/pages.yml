@@ -24,6 +24,9 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3 # for g++, CMake and Python, which are newer than Debian's
         with:
           init-shell: none
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: actions/checkout@v7
       - uses: actions/cache@v6
         with:

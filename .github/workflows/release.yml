@@ -25,10 +25,14 @@ jobs:
     steps:
       - run: >-
           apt-get update && apt-get install -y --no-install-recommends
-          bzip2 ca-certificates git debootstrap xvfb xdotool netpbm nodejs chromium
+          bzip2 ca-certificates git debootstrap xvfb xdotool netpbm chromium
       - uses: mamba-org/setup-micromamba@v3 # for g++, CMake and Python, which are newer than Debian's
         with:
           init-shell: none
+      - name: Install Node.js 26
+        run: |
+          micromamba create --yes --quiet --override-channels --channel conda-forge --prefix /opt/node nodejs=26
+          ln -s /opt/node/bin/node /opt/node/bin/npm /usr/local/bin
       - uses: actions/checkout@v7
         with:
           persist-credentials: false

@@ -23,23 +23,16 @@ jobs:
       options: --init
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git tar
-      - uses: mamba-org/setup-micromamba@v3 # for g++, CMake and Python, which are newer than Debian's
-        with:
-          init-shell: none
       - uses: actions/checkout@v7
         with:
           # The linter checks the files that changed since ORRERY_LINT_BASE.
           fetch-depth: 0
           persist-credentials: false
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/cache/restore@v6
-        with:
-          path: ~/.cache/ccache
-          key: tests-${{ github.sha }}
-          restore-keys: tests-
+      - uses: ./.github/actions/prepare
       - run: ./tests/run --ci
         env:
           ORRERY_LINT_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+          ORRERY_SEED: ${{ github.run_number }}
       # The run after a failure needs the compiled objects most.
       - if: always()
         uses: actions/cache/save@v6
@@ -47,7 +40,7 @@ jobs:
           path: ~/.cache/ccache
           key: tests-${{ github.sha }}-${{ github.run_attempt }}
 
-  # Only `tests/run --full` compiles for WebAssembly. On main, pages.yml does this.
+  # `tests/run --ci` does not compile for WebAssembly. On main, pages.yml does this.
   web-app:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
@@ -58,6 +51,9 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3 # for g++, CMake and Python, which are newer than Debian's
         with:
           init-shell: none
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: actions/checkout@v7
         with:
           persist-credentials: false

@@ -17,6 +17,7 @@ ROOT = Path(__file__).resolve().parents[2]
 BLOCK = re.compile(r"^```console\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 CANDIDATES = [ROOT / "README.md", *sorted(ROOT.glob("docs/start/*.md")), *sorted(ROOT.glob("docs/guides/*.md"))]
 PAGES = [page for page in CANDIDATES if BLOCK.search(page.read_text("utf-8"))]
+BOOK_SCRIPTS = sorted(ROOT.glob("docs/examples/book/*.crank"))
 SEPARATOR = "@@next@@"
 SLOW_MACHINE = re.compile(r"^(orrery: this build is not optimized|Trying faults, .* so far).*\n", re.MULTILINE)
 POSITIONS = [
@@ -97,6 +98,19 @@ def test_each_session_prints_what_the_page_shows(page, tmp_path):
     ]
     if differences:
         pytest.fail(f"{page.name} shows other output for these commands:\n" + "\n".join(differences), pytrace=False)
+
+
+@pytest.mark.parametrize("script", BOOK_SCRIPTS, ids=lambda script: script.name)
+def test_each_script_of_the_book_shows_its_claim(script, tmp_path):
+    assert re.search(r"^expect ", script.read_text("utf-8"), re.MULTILINE)
+    command = [Path(os.environ["ORRERY"]).resolve(), "play", "--strict", script]
+    done = subprocess.run(command, capture_output=True, text=True, cwd=tmp_path, timeout=600)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_the_book_links_to_each_of_its_scripts():
+    book = "".join(chapter.read_text("utf-8") for chapter in ROOT.glob("docs/book/*.md"))
+    assert set(re.findall(r"\]\(\.\./examples/book/([^)]+)\)", book)) == {script.name for script in BOOK_SCRIPTS} != set()
 
 
 def test_the_readme_quotes_the_source_as_it_is():

@@ -23,7 +23,7 @@ ALWAYS = (
     "core/cluster/**/*", "core/base/containers/*", "core/sim/*.cc", "core/sim/client/*.cc", "core/sim/external_node/node.cc"
 )
 # The other folders of labs have solutions.
-PUBLISHED = re.compile(r"(core|labs/museum)/.*\.(h|cc|crank)")
+PUBLISHED = re.compile(r"(core|labs/museum|docs/examples/book)/.*\.(h|cc|crank)")
 # A script, a source file, and the functions of that file that the script runs.
 RUNS = [line.split("\t") for line in (ROOT / "docs/figures/runs.tsv").read_text("utf-8").splitlines()]
 

@@ -71,7 +71,7 @@ class CopyOnWrite {
   void take_own();
   void remember_digest() const;
   bool has_equal_value(const CopyOnWrite& other) const;
-  // Not inlined, because g++ 12 would report a false use-after-free for two handles to one box.
+  // Not inlined, because it is seldom reached, and g++ can mistake two handles to one box for a use after free.
   [[gnu::noinline]] static void drop(Box* box);
 
   Box* box_;

@@ -22,7 +22,7 @@ from pack_wheel import pack_wheel
 # Catches files that were added by accident. By default, PyPI refuses a wheel above 100 MB.
 SIZE_LIMIT = 95_000_000
 # What Orrery's headers include, and so a student's function too.
-HEADER_FOLDERS = ("fmt", "tl", "nlohmann")
+HEADER_FOLDERS = ("fmt", "nlohmann")
 # Libraries without a shared object, whose code is in the programs.
 HEADER_ONLY = ("include/CLI/CLI.hpp", "include/nlohmann/json.hpp")
 DEJAVU = ("DejaVuSans.ttf", "DejaVuSans-Bold.ttf", "DejaVuSansMono.ttf", "DejaVuSansMono-Bold.ttf")

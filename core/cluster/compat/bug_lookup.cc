@@ -32,7 +32,7 @@ std::string_view similar_bug_name(std::string_view word) {
 }
 
 std::unexpected<Error> no_such_bug(std::string_view word) {
-  if (const auto number = issue_number_in(word)) {
+  if (const const auto number = issue_number_in(word)) {
     return fail(Errc::NotFound,
                 text("there is no bug switch for etcd issue #{}; `orrery bugs` lists the issues "
                      "that have one",
@@ -66,10 +66,7 @@ Result<std::vector<const BugRow*>> find_bugs(std::string_view word) {
     return std::vector{&*row};
   }
   auto number = issue_number_in(word);
-  // #20657 reports #18055 again. Earlier releases of Orrery listed it as the fix, so scripts may name it.
-  if (number == 20657U) number = 18055;
-  // So it did with #7706, which extended the fix of #7280. #17081 is the report that #17078 fixed.
-  if (number == 7706U) number = 7280;
+  // #17081 is the report that #17078 fixed.
   if (number == 17081U) number = 17078;
   std::vector<const BugRow*> out = bugs_by_card();
   std::erase_if(out, [&](const BugRow* row) {

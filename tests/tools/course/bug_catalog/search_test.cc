@@ -60,8 +60,7 @@ TEST(CatalogSearch, ANumberAUrlANameOrAnOldCodeFindsOnlyThatBug) {
     EXPECT_EQ(first_hit(query), "11651-three-years") << query;
     EXPECT_EQ(search_for(query).hits.size(), 1U) << query;
   }
-  for (const char* query : {"22046", "20657"})
-    EXPECT_EQ(first_hit(query), "18055-removed-too-early");
+  EXPECT_EQ(first_hit("22046"), "18055-removed-too-early");
   EXPECT_EQ(first_hit("B15a"), "20418-answer-beats-leader-change");
   EXPECT_EQ(first_hit("7512"), "7512-removed-member-starts");
   EXPECT_EQ(first_hit("is my lease problem #14370?"), "14370-write-taken-back");

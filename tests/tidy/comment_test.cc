@@ -174,8 +174,12 @@ constexpr auto kSections = std::to_array<Section>({
      "^core/tools/serve/api/"
      "\\w*(metrics|counters|debug_vars)|peer_transport|peer_warnings|health_probes|"
      "server_log|base/text|etcd/etcd\\.cc"},
-    {"## Internal structure\n\nThese matter when you read Orrery's source or files beside etcd's.",
+    // The last section is a page of its own.
+    {"# Internal differences from etcd\n\n"
+     "These matter when you read Orrery's source or files beside etcd's. "
+     "[Differences](../reference/differences.md) lists those\nthat a user can run into.",
      "^core/cluster/(backend|raft)/|interval_tree|key_index|mvcc/store\\.h|watch/group|"
+     "auth_store\\.h: At each change|"
      "lessor\\.h|wal/wal\\.h|auth_records|v2_store|snapshot_send|client_disconnect"},
 });
 
@@ -186,7 +190,7 @@ std::size_t section_of(const std::string& path, const std::string& text) {
   return out;
 }
 
-std::string differences_page() {
+std::array<std::string, kSections.size()> differences_by_section() {
   std::array<std::string, kSections.size()> items;
   static const std::string tag = "differs:";
   for (const File& file : files()) {
@@ -200,6 +204,11 @@ std::string differences_page() {
           "- " + as_sentence(text) + " ([source](../../" + file.path + "))\n";
     }
   }
+  return items;
+}
+
+std::string differences_page() {
+  const auto items = differences_by_section();
   std::string out =
       "# Differences from etcd\n\n"
       "This page lists where Orrery deliberately differs from etcd, beginning with what can change "
@@ -207,13 +216,24 @@ std::string differences_page() {
       "is safer](#where-orrery-is-safer-than-etcd), the\n[behavior of each "
       "release](#behavior-by-patch-release) and the [effect of each etcd "
       "flag](#flags-of-etcd).\n\n"
-      "The list is generated from the `differs:` comments in the source by\n"
-      "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*DifferencesPage*'`.\n";
-  for (std::size_t i = 0; i < kSections.size(); ++i) {
+      "If you read the source beside etcd's, see also the "
+      "[internal differences](../explanation/internal-differences.md).\n";
+  for (std::size_t i = 0; i + 1 < kSections.size(); ++i) {
     if (!items.at(i).empty())
       out += "\n" + std::string(kSections.at(i).opening) + "\n\n" + items.at(i);
   }
   return out;
+}
+
+TEST(Comments, InternalDifferencesPageMatchesTheCommentsInTheCode) {
+  const std::string path = root() + "/docs/explanation/internal-differences.md";
+  const std::string expected =
+      std::string(kSections.back().opening) + "\n\n" + differences_by_section().back();
+  if (std::getenv("ORRERY_REWRITE") != nullptr) std::ofstream(path) << expected;
+  std::string found;
+  std::ifstream page(path);
+  std::getline(page, found, '\0');
+  EXPECT_EQ(found, expected) << "rewrite with ORRERY_REWRITE=1";
 }
 
 TEST(Comments, DifferencesPageMatchesTheCommentsInTheCode) {

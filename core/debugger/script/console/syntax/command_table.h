@@ -3,7 +3,7 @@
 // console/commands:
 //   CommandRow{.name = "back", .usage = "[N]", .help = "takes N steps back", .example = "back 3",
 //              .default_arguments = "1", .act = back}
-// Then let the test regenerate the manual's tables (docs/contributing/README.md).
+// Then let the test regenerate the manual's tables (docs/contributing/tests.md).
 //   invariant: every example parses, and its text parses back to the same command.
 #pragma once
 

@@ -2,9 +2,11 @@
 
 A session is a `console` block. A line that begins with `$ ` is a shell command, and one with `> ` goes to the console,
 which stays open from block to block until the next shell command. `$ cat FILE` first writes the file if it is missing.
-In the output, `...` stands for any text. Step numbers, times and line numbers may have moved, as in `orrery play`.
+In the output, `...` stands for any text. Step numbers, times and line numbers move whenever the code does, so
+ORRERY_REWRITE=1 renews them in the page. Then read the text around them, which may quote them.
 """
 
+import itertools
 import os
 import re
 import subprocess
@@ -33,28 +35,39 @@ MOVABLE = re.compile("|".join(POSITIONS), re.MULTILINE)
 class Command:
     prompt: str
     text: str
+    start: int  # of its output, in the page
     output: list[str] = field(default_factory=list)
 
 
 def commands_of(page):
     commands = []
-    for block in BLOCK.findall(page):
-        for line in block.splitlines():
+    for block in BLOCK.finditer(page):
+        end = block.start(1)
+        for line in block[1].splitlines():
+            end += len(line) + 1
             # `source` marks its current line with "> 250 |".
             if re.match(r"[$>] \D", line):
-                commands.append(Command(line[0], line[2:]))
+                commands.append(Command(line[0], line[2:], end))
             else:
                 commands[-1].output.append(line)
     return commands
 
 
-def comparable(text):
-    return " ".join(MOVABLE.sub("#", text).split())
+def renewed(expected, printed):
+    """Returns the expected text with the printed positions in it, or None if they differ in anything else."""
+    count = itertools.count()
+    numbered = " ".join(MOVABLE.sub(lambda _: f"\0{next(count)}\0", printed).split())
+    parts = " ".join(MOVABLE.sub("\0", expected).split()).split("...")
+    match = re.fullmatch(".*?".join(re.escape(part.strip()).replace("\0", "\0(\\d+)\0") for part in parts), numbered)
+    if match is None:
+        return None
+    positions = [position[0] for position in MOVABLE.finditer(printed)]
+    matched = (positions[int(index)] for index in match.groups())
+    return MOVABLE.sub(lambda old: new if (new := next(matched)).split() != old[0].split() else old[0], expected)
 
 
 def matches(expected, printed):
-    parts = (re.escape(part.strip()) for part in comparable(expected).split("..."))
-    return re.fullmatch(".*".join(parts), comparable(printed)) is not None
+    return renewed(expected, printed) == expected
 
 
 def run_shell(command, folder, typed=""):
@@ -91,11 +104,15 @@ def play(commands, folder):
 def test_each_session_prints_what_the_page_shows(page, tmp_path):
     (tmp_path / "labs").symlink_to(ROOT / "labs")
     (tmp_path / "docs").symlink_to(ROOT / "docs")
-    differences = [
-        f"{command.prompt} {command.text}\n{printed}"
-        for command, printed in play(commands_of(page.read_text("utf-8")), tmp_path)
-        if not matches("\n".join(command.output), printed)
-    ]
+    text, differences = page.read_text("utf-8"), []
+    for command, printed in reversed(list(play(commands_of(text), tmp_path))):
+        expected = "\n".join(command.output)
+        if "ORRERY_REWRITE" in os.environ and (new := renewed(expected, printed)) not in (None, expected):
+            assert text[command.start :].startswith(expected)
+            text = text[: command.start] + new + text[command.start + len(expected) :]
+            page.write_text(text, "utf-8")
+        elif not matches(expected, printed):
+            differences.insert(0, f"{command.prompt} {command.text}\n{printed}")
     if differences:
         pytest.fail(f"{page.name} shows other output for these commands:\n" + "\n".join(differences), pytrace=False)
 
@@ -118,8 +135,11 @@ def test_the_readme_quotes_the_source_as_it_is():
     assert quoted in (ROOT / "core/cluster/raft/replication.cc").read_text("utf-8")
 
 
-def test_only_positions_and_elided_text_may_differ():
-    assert matches("   201 1.066194s  crash n3\n...", "  1202 2.000000s  crash n3\n   - connection reset\n")
+def test_only_elided_text_may_differ_and_only_positions_are_renewed():
+    assert matches("   201 1.066194s  crash n3\n...", "   201 1.066194s  crash n3\n   - connection reset\n")
+    assert not matches("step 201\n...", "step 202\nstep 201\n")
+    assert renewed("step 201\n...\nlog.cc:7", "step 202\nstep 9\nlog.cc:8\n") == "step 202\n...\nlog.cc:8"
+    assert renewed("step 201 of n1", "step 202 of n2") is None
     assert not matches("   201 1.066194s  crash n3\n...", "   201 1.066194s  crash n2\n")
     assert not matches("revision 2", "revision 3\n")
     assert not matches("OK", "OK\nError: context deadline exceeded\n")

@@ -159,8 +159,12 @@ void PageLinks::follow_book_link(const QString& path) {
     if (path == u"docs/bugs/%1.md"_s.arg(q(entry.name))) return opener_->open_bug(entry);
   }
   if (debugger::source_file(path.toStdString()) != nullptr) return pages_->show_source(path);
-  QDesktopServices::openUrl(
-      QUrl::fromLocalFile(QDir(q(book_folder())).filePath(u"../../"_s + path)));
+  const QString whole_path = QDir::cleanPath(q(book_folder()) + u"/../../"_s + path);
+  if (path.endsWith(u".crank"_s)) {
+    opener_->open({whole_path});
+  } else {
+    QDesktopServices::openUrl(QUrl::fromLocalFile(whole_path));
+  }
 }
 
 void PageLinks::watch_function(const QString& run) {

@@ -84,7 +84,7 @@ ORRERY_BUG(CompactStopsAtGenerationEndingAtRev,
     .invariant = "WatchResumable",
     .sentence = "If a key is deleted and re-created at the compaction revision, the compaction stops at the key's old "
                 "generation and deletes the new record. That takes a delete with --from-key, because etcd refuses any "
-                "other transaction that deletes and puts one key.",
+                "other transaction that deletes a key and then puts it.",
     .lines = {{V3_4, 34, kOpen}, {V3_5, 16, kOpen}, {V3_6, 0, kOpen}, {V3_7, 0, kOpen}},
     .bars = {CompactDropsTombstoneAtRev},
     .symptoms = {Lost, Stops},

@@ -34,7 +34,7 @@ add_library(orrery_gui STATIC
   qt/window/lab_follower.cc qt/window/open_runs.cc qt/window/opener.cc qt/window/page_links.cc qt/window/page_stack.cc
   qt/window/recent_work.cc qt/window/run_controls.cc qt/window/saved_settings.cc qt/window/session_notices.cc
   qt/window/window_view.cc qt/window/menus.cc qt/window/edit_menu.cc qt/window/file_menu.cc qt/window/help_menu.cc
-  qt/window/mark_controls.cc qt/window/mark_exports.cc qt/paint/slide_files.cc qt/shell/shell_slides.cc
+  qt/window/mark_controls.cc qt/window/mark_exports.cc qt/paint/image_file.cc qt/paint/slide_files.cc qt/shell/shell_slides.cc
   qt/window/run_menu.cc qt/window/view_menu.cc
   qt/command_line.cc qt/last_scenario.cc qt/window/main_window.cc qt/window/open_dialog.cc qt/render.cc qt/classroom_client.cc)
 file(READ ${PROJECT_SOURCE_DIR}/docs/figures/start.figure start_figure)
@@ -67,7 +67,6 @@ target_include_directories(orrery_gui PUBLIC ${PROJECT_SOURCE_DIR}
 target_compile_definitions(orrery_gui
   PUBLIC QT_NO_CAST_FROM_ASCII QT_NO_FOREACH QT_NO_KEYWORDS QT_USE_QSTRINGBUILDER)
 target_link_libraries(orrery_gui PUBLIC Qt6::Widgets orrery_session orrery_scene orrery_course orrery_fuzz orrery_exporter
-  orrery_anonymize
   PRIVATE orrery_warnings)
 
 if(ORRERY_ADD_ONS)

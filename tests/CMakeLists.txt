@@ -1,6 +1,8 @@
 # Mirrors core/ and gui/. Small folders share the test program of a neighbor, since each program costs compile time.
 find_package(GTest REQUIRED)
 include(GoogleTest)
+# Tests set up their files without the replacement rule (platform/files.h).
+add_compile_definitions(ORRERY_RAW_WRITES)
 
 if(NOT ORRERY_ADD_ONS)
   add_subdirectory(gui)

@@ -7,7 +7,7 @@ file(GLOB catalog CONFIGURE_DEPENDS ${lab}/bug_catalog/*.cc)
 orrery_library(page_lab SOURCES
   ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/script_output_format.cc ${session}/script_player.cc
   ${lab}/lab_record.cc ${lab}/lab_record_format.cc ${lab}/record_combining.cc ${session}/file_session.cc ${session}/program_gate.cc ${session}/script_files.cc
-  ${session}/file_replacement.cc ${session}/shared_marks.cc
+  ${session}/shared_marks.cc ${session}/shared_run.cc ${session}/why_report.cc ${lab}/record_file.cc
   ${lab}/faulty_line.cc ${lab}/lab_completion.cc ${lab}/task_starts.cc ${lab}/lab_editions.cc ${lab}/lab_parts.cc ${lab}/scoring/answer_form.cc
   ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${session}/student_variant.cc ${lab}/tracks.cc ${lab}/open_goal.cc
   ${lab}/faq.cc ${catalog}
@@ -15,7 +15,7 @@ orrery_library(page_lab SOURCES
   ${lab}/scoring/goal_facts.cc ${session}/source_text.cc ${lab}/dead_end.cc ${lab}/fair_play.cc ${lab}/lab_heading.cc
   ${lab}/lesson/attempt_recorder.cc ${lab}/lesson/lesson.cc ${lab}/lesson/lesson_questions.cc ${lab}/lesson/lesson_task.cc
   ${lab}/withheld_points.cc
-  USES outcomes console fuzz)
+  USES outcomes console fuzz anonymize)
 
 # The grader of the Raft labs. core/page_coprocess.cc gives it processes.
 file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../own_raft/node_runner/*.cc)

@@ -89,6 +89,7 @@ ClassroomClient::ClassroomClient(MainWindow* window, Session* session, QString f
       window_(window),
       session_(session),
       folder_(std::move(folder)),
+      owned_(folder_.toStdString()),
       input_(input, QSocketNotifier::Read) {
   soon_.setSingleShot(true);
   later_.setSingleShot(true);
@@ -173,13 +174,14 @@ void ClassroomClient::on_readable() {
 
 void ClassroomClient::do_line(const QString& line) {
   const QString file = path(line.section(u' ', 1));
-  if (line.startsWith(u"save "_s)) save(file);
+  // The teacher's run is saved for a broadcast.
+  if (line.startsWith(u"save "_s))
+    save(file, session_->files().share().and_then(&course::SharedRun::saved_text));
   if (line.startsWith(u"visit "_s)) visit(file);
 }
 
-void ClassroomClient::save(const QString& file) {
-  const Result<std::string> run = session_->files().saved_text();
-  const auto saved = run ? platform::write_file(file.toStdString(), *run) : fail(run.error());
+void ClassroomClient::save(const QString& file, const Result<std::string>& run) {
+  const auto saved = run ? platform::write_own_file(file.toStdString(), *run) : fail(run.error());
   if (!saved) window_->notices().complain(saved.error());
 }
 
@@ -224,7 +226,7 @@ void ClassroomClient::keep() {
   session_->lab_player().keep_record();
   const LeftLab lab = session_->left_lab();
   const bool has_run = lab.title.isEmpty() && !is_untouched(session_->timeline());
-  if (has_run) save(path(last_run_file_name));
+  if (has_run) save(path(last_run_file_name), session_->files().saved_text());
   const QJsonObject place{{u"lab"_s, lab.title},
                           {u"part"_s, static_cast<int>(lab.part)},
                           {u"told"_s, lab.had_started},
@@ -232,8 +234,8 @@ void ClassroomClient::keep() {
                           {u"done"_s, flags(lab.done)},
                           {u"run"_s, has_run},
                           {u"view"_s, static_cast<int>(window_->view())}};
-  (void)platform::write_file(path(seat_file_name).toStdString(),
-                             QJsonDocument(place).toJson().toStdString());
+  (void)platform::write_own_file(path(seat_file_name).toStdString(),
+                                 QJsonDocument(place).toJson().toStdString());
   // A long run is saved less often.
   later_.setInterval(std::max(kKeepAfter, static_cast<int>(20 * taken.elapsed())));
 }

@@ -13,6 +13,7 @@
 
 #include "base/result.h"
 #include "gui/qt/window/main_window.h"
+#include "platform/own_files.h"
 
 namespace orrery::gui {
 
@@ -40,7 +41,7 @@ class ClassroomClient : public QObject {
   void send_status();
   void fill_screen();
   void note_change();
-  void save(const QString& file);
+  void save(const QString& file, const Result<std::string>& run);
   void visit(const QString& file);
   void open_kept();
   void end_visit();
@@ -49,6 +50,7 @@ class ClassroomClient : public QObject {
   MainWindow* window_;
   Session* session_;
   QString folder_;
+  platform::OwnedFolder owned_;
   QSocketNotifier input_;
   QByteArray received_;
   QJsonObject last_report_;

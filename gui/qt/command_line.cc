@@ -11,6 +11,7 @@
 #include <QBuffer>
 #include <QCommandLineParser>
 #include <QDir>
+#include <QFileInfo>
 #include <QFontDatabase>
 #include <QIcon>
 #include <QImageReader>
@@ -24,6 +25,7 @@
 #include "course/bug_catalog/museum_scripts.h"
 #include "gui/qt/classroom_client.h"
 #include "gui/qt/last_scenario.h"
+#include "gui/qt/paint/image_file.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/render.h"
 #include "platform/disk_quota.h"
@@ -60,6 +62,8 @@ void add_options(QCommandLineParser& parser) {
       {u"render"_s, phrase("write a picture (*.png, *.svg) and exit"), u"OUT.png"_s},
       {u"pictures"_s,
        phrase("write a picture of each text, question and task of the lab, and exit"), u"FOLDER"_s},
+      {u"real-data"_s, phrase("keep a real cluster's keys, values and names in the picture")},
+      {u"force"_s, phrase("with --pictures, replace the pictures that the folder has")},
       {u"scenario"_s, phrase("the lab (name, number or folder) or script to play"), u"FILE"_s},
       {u"at"_s, phrase("the step to show"), u"STEP"_s},
       {u"part"_s, phrase("start the lab at part N; with --render, draw the end of part N"), u"N"_s},
@@ -119,6 +123,8 @@ QString read_order(const QCommandLineParser& parser, RenderOrder& order) {
   order.out = parser.value(u"render"_s);
   order.scenario = parser.value(u"scenario"_s);
   if (order.scenario.isEmpty()) order.scenario = parser.positionalArguments().join(u'\n');
+  order.shared =
+      parser.isSet(u"real-data"_s) ? course::SharedData::All : course::SharedData::Simulated;
   order.panel = parser.value(u"panel"_s);
   order.select = parser.value(u"select"_s);
   bool fine = true;
@@ -131,23 +137,28 @@ QString read_order(const QCommandLineParser& parser, RenderOrder& order) {
   return read_look(parser, order);
 }
 
+Result<std::string> rendered_file(const RenderOrder& order) {
+  if (order.out.endsWith(u".svg"_s, Qt::CaseInsensitive))
+    return render_drawing(order).transform([](const QByteArray& svg) { return svg.toStdString(); });
+  return render(order).and_then([&](const QImage& image) { return image_file(image, order.out); });
+}
+
+// The ending selects the format, so any that is known fits.
 int render_to_file(const RenderOrder& order) {
-  if (order.out.endsWith(u".svg"_s, Qt::CaseInsensitive)) {
-    const auto drawing = render_drawing(order);
-    if (!drawing) return complain(q(drawing.error().detail));
-    const auto written = platform::write_file(order.out.toStdString(), drawing->toStdString());
-    return written ? 0 : complain(q(written.error().detail));
-  }
-  const auto image = render(order);
-  if (!image) return complain(q(image.error().detail));
-  if (!image->save(order.out)) return complain(phrase("cannot write ") + order.out);
-  return 0;
+  const std::string ending = "." + QFileInfo(order.out).suffix().toStdString();
+  const auto output = check_picture_name(order.out).and_then(
+      [&] { return platform::OutputFile::named(order.out.toStdString(), ending); });
+  if (!output) return complain(q(output.error().detail));
+  const auto written =
+      rendered_file(order).and_then([&](const std::string& bytes) { return output->write(bytes); });
+  return written ? 0 : complain(q(written.error().detail));
 }
 
 int render_lab(const QCommandLineParser& parser, const RenderOrder& order) {
   const QString folder = parser.value(u"pictures"_s);
-  if (!QDir().mkpath(folder)) return complain(phrase("cannot create the folder ") + folder);
-  const auto count = render_parts(order, folder);
+  const auto count =
+      platform::OutputFolder::named(folder.toStdString(), {.is_given = parser.isSet(u"force"_s)})
+          .and_then([&](const auto& output) { return render_parts(order, output); });
   if (!count) return complain(q(count.error().detail));
   QTextStream(stdout) << phrase("Wrote %1 pictures of %2 to %3\n")
                              .arg(*count)

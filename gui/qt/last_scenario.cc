@@ -6,6 +6,7 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/window/main_window.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "script/console/release_options.h"
 #include "script/console/shell/shell_operators.h"
 
@@ -24,6 +25,12 @@ std::string commands_before(const sim::Timeline& timeline, sim::BranchId id, std
   return out;
 }
 
+void keep_in(const QString& folder, const QString& file, const std::string& script) {
+  const platform::OwnedFolder build(QFile::encodeName(folder).toStdString());
+  (void)platform::write_own_file(QFile::encodeName(file).toStdString(), script,
+                                 {.is_private = true, .is_synced = false});
+}
+
 }  // namespace
 
 void keep_last_scenario(MainWindow& window, Session& session, const QString& folder,
@@ -31,8 +38,8 @@ void keep_last_scenario(MainWindow& window, Session& session, const QString& fol
   const QString last = folder + QStringLiteral("/last-scenario.crank");
   const QString offered = folder + QStringLiteral("/earlier-scenario.crank");
   if (is_offered && QFile::exists(last)) {
-    QFile::remove(offered);
-    QFile::copy(last, offered);
+    keep_in(folder, offered,
+            platform::read_file(QFile::encodeName(last).toStdString()).value_or(""));
     window.notices().show_notice({.message = phrase("This Orrery has your changes."),
                                   .act = phrase("Run the last scenario on them"),
                                   .on_act = [&window, &session, offered] {
@@ -43,15 +50,13 @@ void keep_last_scenario(MainWindow& window, Session& session, const QString& fol
   auto* timer = new QTimer(&window);
   timer->setSingleShot(true);
   QObject::connect(&session, &Session::history_changed, timer, [timer] { timer->start(300); });
-  QObject::connect(timer, &QTimer::timeout, &session, [&session, timer, last] {
+  QObject::connect(timer, &QTimer::timeout, &session, [&session, timer, folder, last] {
     if (session.is_busy()) return timer->start();
     const sim::Timeline& timeline = session.timeline();
     const std::string commands =
         commands_before(timeline, timeline.branch(), session.branch().length());
     if (commands.empty() || course::holds_disks(timeline)) return;
-    (void)platform::write_file(QFile::encodeName(last).toStdString(),
-                               script::cluster_line(timeline.config()) + "\n" + commands,
-                               {.is_private = true, .is_synced = false});
+    keep_in(folder, last, script::cluster_line(timeline.config()) + "\n" + commands);
   });
 }
 

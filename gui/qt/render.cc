@@ -8,6 +8,7 @@
 #include <QStringList>
 
 #include "base/text.h"
+#include "gui/qt/paint/image_file.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/panels/console_panel.h"
@@ -114,17 +115,9 @@ void finish_background_work(Session& session) {
   while (session.scenario_panels().has_work()) session.scenario_panels().advance();
 }
 
-// Opens and shows what the order asks for, then lets `take` capture it.
-Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&)>& take) {
-  Session session;
+Result<void> show_session(Session& session, const RenderOrder& order,
+                          const std::function<void(QWidget&)>& take) {
   const bool is_history = holds_history(order.scenario);
-  if (!order.scenario.isEmpty() && !is_history) {
-    const auto opened = session.open(order.scenario.split(QLatin1Char('\n')));
-    if (!opened) return fail(opened.error());
-    play_scenario(session, order);
-    if (order.why && !order.stop) session.files().play_to_harm();
-  }
-  if (order.at) session.scrub(*order.at);
   if (order.view == WindowView::Debugger) highlight_last_command(session);
   select(session, order.select);
   finish_background_work(session);
@@ -176,6 +169,43 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   return {};
 }
 
+bool opens_on_findings(Session& session, const RenderOrder& order) {
+  if (order.view || order.at || !order.panel.isEmpty() ||
+      !session.session().opened_details().has_value())
+    return false;
+  MainWindow window(&session, Theme(order.mode, order.scale));
+  window.opener().report_findings();
+  return window.view() == WindowView::Findings;
+}
+
+// Opens and shows what the order asks for, then lets `take` capture it.
+Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&)>& take) {
+  Session session;
+  if (!order.scenario.isEmpty() && !holds_history(order.scenario)) {
+    const auto opened = session.open(order.scenario.split(QLatin1Char('\n')));
+    if (!opened) return fail(opened.error());
+    play_scenario(session, order);
+    if (order.why && !order.stop) session.files().play_to_harm();
+  }
+  if (order.at) session.scrub(*order.at);
+  // A lab has played only its own public script, and its picture needs the guide.
+  if (!order.shared || session.lab().has_points) return show_session(session, order, take);
+  // That page is about the files and not about a run, so it has no copy.
+  if (opens_on_findings(session, order)) {
+    if (order.shared == course::SharedData::All) return show_session(session, order, take);
+    return fail(
+        Errc::InvalidArgument,
+        "this picture would show a real cluster's keys and values; add --real-data to allow "
+        "that, or --view overview for a picture with pseudonyms");
+  }
+  const auto run = session.files().share(*order.shared);
+  if (!run) return fail(run.error().code, run.error().detail + " --real-data keeps its data.");
+  if (!run->has_replacements()) return show_session(session, order, take);
+  Session copy;
+  copy.files().open_shared(*run);
+  return show_session(copy, order, take);
+}
+
 }  // namespace
 
 Result<QImage> render(const RenderOrder& order) {
@@ -196,25 +226,25 @@ Result<QByteArray> render_drawing(const RenderOrder& order) {
   return out;
 }
 
-Result<std::size_t> render_parts(const RenderOrder& order, const QString& folder) {
+Result<std::size_t> render_parts(const RenderOrder& order, const platform::OutputFolder& folder) {
   Session session;
   if (const auto opened = session.open_lab(order.scenario); !opened) return fail(opened.error());
   const Theme theme(order.mode, order.scale);
   apply_theme(theme);
   MainWindow window(&session, theme);
   show(window, order);
-  std::size_t parts = 0;
+  platform::NamedFiles pictures;
   while (session.lab_player().continue_lab()) {
     session.advance_checks(SIZE_MAX);
     settle_events();
-    const QString file =
-        QStringLiteral("%1/%2.png").arg(folder).arg(++parts, 2, 10, QLatin1Char('0'));
-    if (!window.grab().save(file))
-      return fail(Errc::InvalidArgument, "cannot write " + file.toStdString());
+    const std::string name = text("{:02}.png", pictures.size() + 1);
+    const auto bytes = image_file(window.grab().toImage(), q(name));
+    if (!bytes) return fail(bytes.error());
+    pictures.emplace_back(name, *bytes);
     if (session.lab().waits_for_answer())
       session.lab_player().answer_lab(session.lab().question->right);
   }
-  return parts;
+  return folder.write(pictures).transform([&] { return pictures.size(); });
 }
 
 }  // namespace orrery::gui

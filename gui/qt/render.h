@@ -10,6 +10,7 @@
 
 #include "base/result.h"
 #include "gui/qt/window/main_window.h"
+#include "session/shared_run.h"
 
 namespace orrery::gui {
 
@@ -27,6 +28,8 @@ struct RenderOrder {
   QString select;  // "n2": what is selected; empty = nothing
   // Opens Why? and shows this link, counted from 1; 0 = none. A script is then shown at its harm.
   std::optional<std::size_t> why = {};
+  // Set if the picture is for others, and so must show the run as it is prepared for them.
+  std::optional<course::SharedData> shared = {};
 };
 
 // Plays the open lab as far as `order` says, answering its questions.
@@ -36,8 +39,7 @@ Result<QImage> render(const RenderOrder& order);
 // The same as SVG.
 Result<QByteArray> render_drawing(const RenderOrder& order);
 
-// Saves a screenshot of each text, question and task as "01.png", "02.png", ... in an existing folder, and returns
-// their number.
-Result<std::size_t> render_parts(const RenderOrder& order, const QString& folder);
+// Saves a screenshot of each text, question and task as "01.png", "02.png", ..., and returns their number.
+Result<std::size_t> render_parts(const RenderOrder& order, const platform::OutputFolder& folder);
 
 }  // namespace orrery::gui

@@ -10,9 +10,8 @@
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/debugger/program_links.h"
-#include "script/runs/hidden_passwords.h"
-#include "script/runs/run_file.h"
 #include "script/scenario/line_replays.h"
+#include "session/why_report.h"
 #include "sim/invariants/run_invariants.h"
 #include "why/link_evidence.h"
 
@@ -319,18 +318,21 @@ bool Explainer::explains_violation() const {
 
 std::string Explainer::report() {
   if (!is_open_ || !model_.problem.empty() || host_.is_busy()) return {};
-  sim::Timeline whole = host_.timeline();
-  (void)whole.jump(host_.branch().length());
-  std::string script;
-  host_.work("Writing the report.", [&](const ProgressCallback& progress_callback) {
-    if (const auto run = script::with_hidden_passwords(whole))
-      script = script::run_as_script(*run, progress_callback);
+  course::FileSession asked = host_.session();
+  // A script is played like a lab, but has no answer to give away.
+  if (host_.lab().number == 0 && !host_.lab().keeps_secret()) asked.interpreter().leave_lab();
+  (void)asked.interpreter().go_to(question_position_.position);
+  const course::SharedTexts texts{
+      .question = explain::to_text(model_.answer.question.topic, asked.interpreter().world())};
+  Result<std::string> report;
+  host_.work("Writing the report.", [&](const ProgressCallback& progress) {
+    report = course::SharedRun::of(asked, {.texts = texts, .progress = progress})
+                 .and_then([&](const auto& run) { return course::why_report(run, progress); });
   });
-  model_.is_copied = true;
+  if (!report) host_.transcript().say(LineKind::Error, report.error().detail);
+  model_.is_copied = report.has_value();
   changed();
-  explain::WhyAnswer answer = model_.answer;
-  answer.links = chain_;
-  return explain::to_markdown(answer, script);
+  return report.value_or("");
 }
 
 }  // namespace orrery::gui

@@ -111,6 +111,15 @@ void RunFiles::open_example(sim::Timeline timeline, const std::string& name) {
   host_.switcher().begin(unedited_document(std::move(run), {.name = name, .key = name}));
 }
 
+void RunFiles::open_shared(const course::SharedRun& run) {
+  const std::string& name = run.texts().title;
+  auto copy = std::make_unique<course::FileSession>(run.session());
+  copy->interpreter().leave_lab();
+  host_.switcher().begin(unedited_document(std::move(copy), {.name = name, .key = name}));
+  restore_view(host_, run.texts().view);
+  while (host_.explainer().has_work()) host_.explainer().advance();
+}
+
 namespace {
 
 std::vector<std::string> part_names(const course::LabProgress& course, const std::string& lab) {

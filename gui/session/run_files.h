@@ -10,6 +10,7 @@
 
 #include "gui/session/lab_player.h"
 #include "gui/session/run_list.h"
+#include "session/shared_run.h"
 
 namespace orrery::gui {
 
@@ -34,6 +35,8 @@ class RunFiles {
   void open_beside(sim::Timeline timeline, std::string name);
   // Opens a run that can be made again, such as a figure's. It is no unsaved work, and replaces its unedited copy.
   void open_example(sim::Timeline timeline, const std::string& name);
+  // Opens a prepared run, so that a picture of it can be drawn.
+  void open_shared(const course::SharedRun& run);
   // Starts an empty cluster of three members.
   void begin_again();
   // Starts a cluster with a leader, keys and range watchers.
@@ -44,7 +47,12 @@ class RunFiles {
   Result<void> save();
   Result<void> save_as(const std::string& file);
   // Writes the current branch as a script. Errors: Budget if the user has stopped it.
-  Result<void> write_script(const std::string& file);
+  Result<void> write_script(const platform::OutputFile& file);
+  // Prepares the current run for others, with its name and what the window shows.
+  Result<course::SharedRun> share(course::SharedData data = course::SharedData::Simulated);
+  // The same for an export of the marks. A page and a report have one branch, and slides have all that are marked.
+  Result<std::vector<course::SharedRun>> share_marks(std::string_view form,
+                                                     course::SharedData data);
   // For a front end that stores the text itself, and then calls note_saved().
   Result<std::string> saved_text();
   void note_saved(const std::string& file);

@@ -1,4 +1,5 @@
-// Saves the current run, as a file, as a script, or as text for a front end that stores it itself.
+// Saves the current run, as a file, as a script or as text for a front end that stores it itself, and prepares it for
+// others.
 #include "base/text.h"
 #include "gui/session/controller.h"
 #include "gui/session/saved_view.h"
@@ -21,12 +22,36 @@ Result<void> RunFiles::save_as(const std::string& file) {
   return fail(Errc::InvalidArgument, host_.error_message());
 }
 
-Result<void> RunFiles::write_script(const std::string& file) {
+Result<void> RunFiles::write_script(const platform::OutputFile& file) {
   if (host_.is_busy()) return LongWork::refusal();
   Result<void> out;
   host_.work("Writing the script.", [&](const ProgressCallback& progress_callback) {
     host_.session().set_progress_callback(progress_callback);
     out = host_.session().write_script(file);
+  });
+  return out;
+}
+
+Result<course::SharedRun> RunFiles::share(course::SharedData data) {
+  if (host_.is_busy()) return LongWork::refusal();
+  const course::SharedTexts texts{.title = host_.switcher().current_run().name,
+                                  .view = view_lines(host_)};
+  Result<course::SharedRun> out = fail(Errc::Budget);
+  host_.work("Copying the run.", [&](const ProgressCallback& progress) {
+    out = course::SharedRun::of(host_.session(), {data, texts, progress});
+  });
+  return out;
+}
+
+Result<std::vector<course::SharedRun>> RunFiles::share_marks(std::string_view form,
+                                                             course::SharedData data) {
+  if (form == "page" || form == "report")
+    return share(data).transform([](const auto& one) { return std::vector{one}; });
+  if (host_.is_busy()) return LongWork::refusal();
+  const course::SharedTexts texts{.title = host_.switcher().current_run().name};
+  Result<std::vector<course::SharedRun>> out = fail(Errc::Budget);
+  host_.work("Copying the run.", [&](const ProgressCallback& progress) {
+    out = course::SharedRun::of_marked_branches(host_.session(), {data, texts, progress});
   });
   return out;
 }

@@ -4,13 +4,15 @@ import re
 from pathlib import Path
 from xml.etree import ElementTree
 
+from output_file import OutputFile
 from project import Project, Stage
 from stage_checks import Result, cases_of
 
 
 class Report:
     def __init__(self, project: Project, stages: list[Stage], file: Path | None) -> None:
-        self.project, self.stages, self.file = project, stages, file
+        self.project, self.stages = project, stages
+        self.file = OutputFile(file, ".xml") if file else None
         self.results = {
             stage.number: {case.name: Result(case.name, "It did not run.") for case in cases_of(stage)} for stage in stages
         }
@@ -40,15 +42,15 @@ class Report:
                 ElementTree.SubElement(case, "failure").text = re.sub(r"[\x00-\x08\x0b-\x1f\ufffe\uffff]", "?", result.failure)
         return suite
 
-    def write(self, file: Path) -> None:
+    def write(self, file: OutputFile) -> None:
         suites = ElementTree.Element("testsuites", name=self.project.name)
         suites.extend([self.suite(stage) for stage in self.stages])
         for count in ("tests", "failures", "errors"):
             suites.set(count, str(sum(int(suite.attrib[count]) for suite in suites)))
         ElementTree.indent(suites)
-        file.write_bytes(ElementTree.tostring(suites, encoding="utf-8", xml_declaration=True))
+        file.write(ElementTree.tostring(suites, encoding="utf-8", xml_declaration=True))
 
     def save(self, is_final: bool = False) -> None:
         """A pipe or a terminal gets only the final report."""
-        if self.file and (is_final or self.file.is_file() or not self.file.exists()):
+        if self.file and (is_final or not self.file.is_stream):
             self.write(self.file)

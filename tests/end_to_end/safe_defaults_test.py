@@ -163,7 +163,7 @@ def test_a_typed_save_replaces_a_run_but_no_other_file(console, at_terminal, tmp
 
 def test_a_lab_record_replaces_no_other_file(orrery, tmp_path):
     (tmp_path / "thesis.txt").write_text("mine")
-    assert "--force" in orrery("lab", 1, "--record", "thesis.txt", typed="quit\n", status=2, with_errors=True)
+    assert "not a lab record" in orrery("lab", 1, "--record", "thesis.txt", typed="quit\n", status=2, with_errors=True)
     assert (tmp_path / "thesis.txt").read_text() == "mine"
     for _ in range(2):
         orrery("lab", 1, "--record", "work.txt", typed="answer 2\nput hello world\nquit\n")

@@ -90,6 +90,9 @@ try {
   await present();
   await page.go(pathToFileURL(await exportAll()).href);
   await untilSlide(kTitle);
+  // A page on disk can make another.
+  await page.go(pathToFileURL(await exported('web page')).href);
+  await untilSlide(kTitle);
   const shared = join(folder, 'shared.html');
   execFileSync(resolve(orrery), ['share', 'labs/museum/A1-lost-delete.crank', '--page', shared], { stdio: 'pipe' });
   await page.go(pathToFileURL(shared).href);

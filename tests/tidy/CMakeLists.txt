@@ -5,7 +5,7 @@ endif()
 
 orrery_test(tidy
   SOURCES tree.cc invariants_test.cc code_test.cc comment_test.cc document_test.cc switch_test.cc operand_test.cc
-          link_graph_test.cc ../debugger/plain_code/plain_code_test.cc wording_test.cc
+          link_graph_test.cc ../debugger/plain_code/plain_code_test.cc wording_test.cc writing_test.cc
           ../debugger/code_outline/marked_conditions_test.cc
   USES base plain_code code_outline)
 

@@ -10,6 +10,7 @@
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/txn_text.h"
+#include "script/language/text/scanner.h"
 #include "script/requests/client_submission.h"
 #include "script/requests/password_hashing.h"
 #include "sim/hash_label.h"
@@ -26,6 +27,17 @@ std::optional<Datum> datum_at(const script::CommandRow& row, std::string_view pl
   return std::nullopt;
 }
 
+// A hash keeps its label, and gets the stand-in that it has on a disk.
+std::string labeled_stand_in(Pseudonyms& pseudonyms, const std::string& password) {
+  const std::string bare = sim::without_hash_label(password);
+  return password.substr(0, password.size() - bare.size()) + pseudonyms(Datum::Secret, bare);
+}
+
+script::CommandBody with_stand_ins(Pseudonyms& pseudonyms, const script::CommandBody& body) {
+  return script::with_other_passwords(
+      body, [&](const std::string& one) { return labeled_stand_in(pseudonyms, one); });
+}
+
 class Line {
  public:
   explicit Line(Pseudonyms& pseudonyms) : pseudonyms_(pseudonyms) {}
@@ -39,7 +51,7 @@ class Line {
       const auto datum = datum_at(*command.row, place);
       if (place == "TEXT") return pseudonyms_.replace_in_text(word);
       if (!datum) return word;
-      if (datum == Datum::Secret) return secret(word);
+      if (datum == Datum::Secret) return labeled_stand_in(pseudonyms_, word);
       return datum == Datum::Name ? login(word) : pseudonyms_(*datum, word);
     });
     if (command.row->block == script::Block::Txn) change_txn(arguments);
@@ -61,13 +73,7 @@ class Line {
     const std::size_t colon = user.find(':');
     const std::string name = pseudonyms_(Datum::Name, user.substr(0, colon));
     if (colon == std::string::npos) return name;
-    return name + ":" + secret(user.substr(colon + 1));
-  }
-
-  // A hash keeps its label, and gets the pseudonym that it has on a disk.
-  std::string secret(const std::string& password) {
-    const std::string bare = sim::without_hash_label(password);
-    return password.substr(0, password.size() - bare.size()) + pseudonyms_(Datum::Secret, bare);
+    return name + ":" + labeled_stand_in(pseudonyms_, user.substr(colon + 1));
   }
 
   Pseudonyms& pseudonyms_;
@@ -112,7 +118,44 @@ std::string in_free_text(Pseudonyms& pseudonyms, const std::string& line) {
 
 }  // namespace
 
+std::string without_secrets(Pseudonyms& pseudonyms, const std::string& line) {
+  if (line.starts_with('#')) return pseudonyms.replace_in_text(line);
+  if (!script::names_a_password(line)) return line;
+  const auto command = script::parse_command_text("", line);
+  if (!command) return pseudonyms.replace_in_text(line);
+  const script::CommandBody other = with_stand_ins(pseudonyms, command->body);
+  return other == command->body ? line : script::to_text(other);
+}
+
+std::string without_secrets(const script::Script& script) {
+  Pseudonyms pseudonyms(Pseudonyms::Scope::Secrets);
+  pseudonyms.settle();
+  script::Script out = script;
+  for (script::ScriptBlock& block : out.blocks) {
+    bool has_password = false;
+    for (script::Command& command : block.commands) {
+      script::CommandBody other = with_stand_ins(pseudonyms, command.body);
+      has_password = has_password || other != command.body;
+      command.body = std::move(other);
+    }
+    if (!has_password) continue;
+    block.source.clear();
+    for (const script::Command& command : block.commands)
+      block.source.push_back(script::to_text(command.body));
+  }
+  return script::to_text(out);
+}
+
+std::string anonymized_question(const Pseudonyms& pseudonyms, const std::string& words) {
+  constexpr std::string_view kNoun = "key ";
+  const auto& keys = pseudonyms.all(Datum::Key);
+  const auto key = words.starts_with(kNoun) ? keys.find(words.substr(kNoun.size())) : keys.end();
+  if (key != keys.end()) return text("{}{}", kNoun, script::word_text(key->second));
+  return pseudonyms.replace_in_text(words);
+}
+
 Result<std::string> anonymized_call(Pseudonyms& pseudonyms, const std::string& line) {
+  if (pseudonyms.keeps_data()) return without_secrets(pseudonyms, line);
   const auto command = script::parse_command_text("", line);
   if (!command) return fail(command.error());
   if (script::arguments_of(command->body, "transfer") != nullptr) {
@@ -126,11 +169,13 @@ Result<std::string> anonymized_call(Pseudonyms& pseudonyms, const std::string& l
 }
 
 Result<std::string> anonymized_line(Pseudonyms& pseudonyms, const std::string& line) {
+  if (pseudonyms.keeps_data()) return without_secrets(pseudonyms, line);
   const auto command = script::parse_command_text("", line);
   if (command && script::is_submission(command->body)) return anonymized_call(pseudonyms, line);
-  const std::size_t name = std::min(line.find_first_of(" \n"), line.size());
-  const std::string verb = line.substr(0, name);
-  std::string rest = in_free_text(pseudonyms, line.substr(name));
+  const std::string hidden = command ? without_secrets(pseudonyms, line) : line;
+  const std::size_t name = std::min(hidden.find_first_of(" \n"), hidden.size());
+  const std::string verb = hidden.substr(0, name);
+  std::string rest = in_free_text(pseudonyms, hidden.substr(name));
   if (verb == "load" || verb == "open" || verb == "eject") rest = without_folders(rest);
   return verb + rest;
 }

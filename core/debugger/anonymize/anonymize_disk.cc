@@ -19,6 +19,8 @@ namespace {
 Result<void> change_entry(Pseudonyms& pseudonyms, raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return {};
   const auto known = datadir::decode_payload(entry.data.view());
+  if (pseudonyms.keeps_data() && (!known || !holds_alternative<rpc::AuthRequest>(known->request)))
+    return {};
   if (!known) return fail(known.error());
   // These requests hold only the members' own attributes.
   if (holds_alternative<rpc::ClusterRequest>(known->request)) return {};
@@ -149,6 +151,7 @@ class StoreWriter {
   }
 
   Result<Bytes> value_of(const std::string& bucket, BytesView value) {
+    if (pseudonyms_.keeps_data() && bucket != "authUsers") return Bytes(value);
     if (bucket == "key") return anonymized_bytes<mvccpb::KeyValue>(pseudonyms_, value);
     if (bucket == "authUsers") return anonymized_bytes<rpc::UserRow>(pseudonyms_, value);
     if (bucket == "authRoles") return anonymized_bytes<rpc::RoleRow>(pseudonyms_, value);
@@ -160,7 +163,7 @@ class StoreWriter {
 
 // -- the whole disk
 
-void write_file(disk::Disk& out, const std::string& path, BytesView bytes, std::uint64_t size) {
+void put_on_disk(disk::Disk& out, const std::string& path, BytesView bytes, std::uint64_t size) {
   const std::size_t end = bytes.find_last_not_of('\0');
   (void)out.create(path);
   (void)out.write(path, 0, bytes.substr(0, end == bytes.npos ? 0 : end + 1));
@@ -169,6 +172,17 @@ void write_file(disk::Disk& out, const std::string& path, BytesView bytes, std::
 }
 
 }  // namespace
+
+bool has_secrets(const disk::Disk& disk) {
+  // A hash may also be in a free page or a damaged file. A log entry has it in base64.
+  for (const std::string& path : disk.paths()) {
+    const Bytes bytes = disk.read(path, 0, disk.stored_size(path).value_or(0)).value_or(Bytes());
+    if (bytes.contains("$2a$") || bytes.contains("JDJhJD")) return true;
+  }
+  Pseudonyms found(Pseudonyms::Scope::Secrets);
+  (void)anonymized(found, disk);
+  return found.has_secrets();
+}
 
 Result<disk::Disk> anonymized(Pseudonyms& pseudonyms, const disk::Disk& disk) {
   if (datadir::holds_v2_content(disk)) {
@@ -194,7 +208,7 @@ Result<disk::Disk> anonymized(Pseudonyms& pseudonyms, const disk::Disk& disk) {
       bytes = old;
     }
     if (!bytes) return fail(bytes.error().code, text("{}: {}", path, bytes.error().detail));
-    write_file(out, path, *bytes, is_log(path) ? bytes->size() : size);
+    put_on_disk(out, path, *bytes, is_log(path) ? bytes->size() : size);
   }
   return out;
 }

@@ -12,6 +12,8 @@
 
 namespace orrery::anonymize {
 
+// Whether it has a password, a hash or a token. It need not be readable.
+bool has_secrets(const disk::Disk& disk);
 Result<disk::Disk> anonymized(Pseudonyms& pseudonyms, const disk::Disk& disk);
 Result<server::Payload> anonymized(Pseudonyms& pseudonyms, const server::Payload& payload);
 

@@ -1,5 +1,8 @@
 #include "anonymize/anonymize_run.h"
 
+#include <algorithm>
+#include <array>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -7,36 +10,64 @@
 #include "anonymize/anonymize_disk.h"
 #include "anonymize/message_fields.h"
 #include "auth/certificate_user.h"
+#include "auth/tokens.h"
 #include "base/text.h"
 #include "script/requests/client_submission.h"
+#include "script/requests/password_hashing.h"
 #include "script/runs/run_file.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::anonymize {
 namespace {
 
-// Anonymizes a user's token, or the certificate name used in place of one.
-Result<std::string> token_of(Pseudonyms& pseudonyms, const std::string& token) {
-  if (const auto name = auth::name_in_certificate_word(token)) {
-    return auth::certificate_word(pseudonyms(Datum::Name, *name));
+// The world in which an action of the copy will be performed, and the tokens that its members have issued.
+class AnonymizedWorld {
+ public:
+  explicit AnonymizedWorld(const sim::Timeline& copy) : copy_(copy) {}
+
+  const sim::World& world() const { return copy_.world(); }
+
+  // Called after each step, because a member forgets its tokens when it crashes.
+  void note_tokens() {
+    for (const server::VolatileState* memory : sim::all_running(world())) {
+      if (!memory->auth.rules().jwt_key.empty()) jwt_key_ = memory->auth.rules().jwt_key;
+      for (const auto& [token, row] : memory->auth.tokens().rows()) issued_.insert(token);
+    }
   }
-  // A JWT has three parts and says who the user is.
-  const std::size_t dot = token.find('.');
-  if (dot != std::string::npos && token.find('.', dot + 1) != std::string::npos) {
+
+  bool has_issued(const std::string& token) const { return issued_.contains(token); }
+  bool has_signed(const std::string& token) const {
+    return auth::read_jwt(token, 0, jwt_key_).has_value();
+  }
+
+ private:
+  const sim::Timeline& copy_;
+  std::set<std::string> issued_;
+  std::string jwt_key_;
+};
+
+// A token that the simulator has made follows from the run's seed, so the copy makes the same one, and needs it.
+Result<std::string> token_of(Pseudonyms& pseudonyms, const std::string& token,
+                             const AnonymizedWorld* copy) {
+  if (const auto name = auth::name_in_certificate_word(token))
+    return auth::certificate_word(pseudonyms(Datum::Name, *name));
+  if (copy == nullptr || copy->has_issued(token)) return token;
+  if (copy->has_signed(token)) {
+    if (pseudonyms.keeps_data()) return token;
     return fail(Errc::Unsupported,
                 "the run's auth tokens are JWTs, whose user names cannot be anonymized");
   }
-  const auto& known = pseudonyms.all(Datum::Secret);
-  const bool is_known = known.contains(token.substr(0, dot));
-  if (!is_known || dot == std::string::npos) return token;
-  return pseudonyms(Datum::Secret, token.substr(0, dot)) + token.substr(dot);
+  // A member waits for the log index in a simple token.
+  const std::size_t end = auth::token_index(token) ? token.find('.') : token.size();
+  return pseudonyms(Datum::Token, token.substr(0, end)) + token.substr(end);
 }
 
 Result<client::ExternalClientCommand> changed(Pseudonyms& pseudonyms,
-                                              client::ExternalClientCommand command) {
+                                              client::ExternalClientCommand command,
+                                              const AnonymizedWorld* copy) {
   const auto change = [&](auto& request) -> Result<void> {
     MessageTexts(pseudonyms).replace(request.request);
-    auto token = token_of(pseudonyms, request.token);
+    auto token = token_of(pseudonyms, request.token, copy);
     if (!token) return fail(token.error());
     request.token = std::move(*token);
     return {};
@@ -48,10 +79,11 @@ Result<client::ExternalClientCommand> changed(Pseudonyms& pseudonyms,
   return command;
 }
 
-// `world` is the world in which the action will be performed, or null in the pass that only collects the strings.
+// `copy` is null in the pass that only collects the strings.
 Result<sim::Action> changed(Pseudonyms& pseudonyms, const sim::Action& action,
-                            const sim::World* world) {
+                            const AnonymizedWorld* copy) {
   if (const auto* install = get_if<sim::Install>(&action)) {
+    if (pseudonyms.keeps_data() && !has_secrets(install->archive.disk())) return action;
     auto disk = anonymized(pseudonyms, install->archive.disk());
     if (!disk) return fail(disk.error());
     return sim::Action(sim::Install{.member = install->member,
@@ -68,14 +100,15 @@ Result<sim::Action> changed(Pseudonyms& pseudonyms, const sim::Action& action,
   const auto* submit = get_if<sim::Submit>(&action);
   if (submit == nullptr) return action;
   if (const auto* external_client = get_if<client::ExternalClientCommand>(&submit->command)) {
-    auto command = changed(pseudonyms, *external_client);
+    auto command = changed(pseudonyms, *external_client, copy);
     if (!command) return fail(command.error());
     return sim::Action(sim::Submit{.client = submit->client, .command = std::move(*command)});
   }
-  const auto line = anonymized_call(pseudonyms, client::line_of(submit->command));
+  const std::string typed(client::line_of(submit->command));
+  const auto line = anonymized_call(pseudonyms, typed);
   if (!line) return fail(line.error());
-  if (world == nullptr) return action;
-  auto out = script::parse_submission(text("c{} {}", submit->client, *line), *world);
+  if (copy == nullptr || *line == typed) return action;
+  auto out = script::parse_submission(text("c{} {}", submit->client, *line), copy->world());
   if (!out) return fail(out.error());
   return sim::Action(std::move(*out));
 }
@@ -84,72 +117,114 @@ std::unexpected<Error> stopped_at(std::size_t step, const Error& error) {
   return fail(error.code, text("step {}: {}", step, error.detail));
 }
 
-}  // namespace
-
-Result<Pseudonyms> data_of(const sim::Timeline& timeline) {
-  Pseudonyms pseudonyms;
-  const std::size_t length = timeline.branches()[timeline.branch()].length();
-  for (std::size_t at = 1; at <= length; ++at) {
-    const auto done = changed(pseudonyms, timeline.action_before(at), nullptr);
-    if (!done) return stopped_at(at, done.error());
-  }
-  return pseudonyms;
+bool comes_from_outside(const sim::Action& action) {
+  return holds_alternative<sim::Arrive>(action) ||
+         sim::submitted<client::ExternalClientCommand>(action) != nullptr;
 }
 
-bool has_real_data(const sim::Timeline& timeline) {
-  Pseudonyms typed;
-  Pseudonyms loaded;
-  const std::size_t length = timeline.branches()[timeline.branch()].length();
-  for (std::size_t at = 1; at <= length; ++at) {
+bool has_token(const sim::Action& action) {
+  const auto* command = sim::submitted<client::ExternalClientCommand>(action);
+  if (command == nullptr) return false;
+  const auto* ask = get_if<client::ExternalClientRequest>(command);
+  const auto* watch = get_if<client::ExternalClientWatch>(command);
+  return (ask != nullptr && !ask->token.empty()) || (watch != nullptr && !watch->token.empty());
+}
+
+struct CollectedRun {
+  bool has_tokens = false;
+  bool has_disks = false;
+};
+
+Result<CollectedRun> collect_strings(const sim::Timeline& timeline, Pseudonyms& pseudonyms) {
+  CollectedRun out;
+  for (std::size_t at = 1; at <= timeline.branches()[timeline.branch()].length(); ++at) {
     const sim::Action action = timeline.action_before(at);
-    if (holds_alternative<sim::Arrive>(action) ||
-        sim::submitted<client::ExternalClientCommand>(action) != nullptr)
-      return true;
-    const bool is_disk = holds_alternative<sim::Install>(action);
-    if (!changed(is_disk ? loaded : typed, action, nullptr) && is_disk) return true;
+    out.has_tokens = out.has_tokens || has_token(action);
+    out.has_disks = out.has_disks || holds_alternative<sim::Install>(action);
+    if (const auto done = changed(pseudonyms, action, nullptr); !done)
+      return stopped_at(at, done.error());
   }
-  for (const Datum kind : {Datum::Key, Datum::Value, Datum::Name}) {
-    for (const auto& [datum, pseudonym] : loaded.all(kind)) {
-      if (!typed.all(kind).contains(datum)) return true;
-    }
-  }
-  return false;
-}
-
-Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used) {
-  auto pseudonyms = data_of(timeline);
-  if (!pseudonyms) return fail(pseudonyms.error());
   const bool has_data =
-      !pseudonyms->all(Datum::Key).empty() || !pseudonyms->all(Datum::Value).empty();
+      !pseudonyms.all(Datum::Key).empty() || !pseudonyms.all(Datum::Value).empty();
   if (has_data && !timeline.config().program.empty()) {
     return fail(Errc::Unsupported,
                 "the run cannot be anonymized, because its members are an external program "
                 "(cluster --program) that stores keys and values in its own format");
   }
-  const script::SavedRun run = script::record(timeline);
-  // A command that produced no action may contain further strings.
-  for (const script::RecordedCommand& command : run.commands) {
-    (void)anonymized_line(*pseudonyms, command.text);
+  return out;
+}
+
+// A run of one branch is its own copy if nothing in it can be a secret.
+bool needs_no_copy(const sim::Timeline& timeline, const CollectedRun& found,
+                   const Pseudonyms& pseudonyms) {
+  if (!pseudonyms.keeps_data() || pseudonyms.has_secrets() || found.has_tokens || found.has_disks ||
+      timeline.branches().size() > 1)
+    return false;
+  for (const sim::CommandMark& command : timeline.branches().front().commands) {
+    if (script::names_a_password(command.line)) return false;
   }
-  pseudonyms->settle();
+  return true;
+}
+
+}  // namespace
+
+bool has_real_data(const sim::Timeline& timeline) {
+  const std::size_t length = timeline.branches()[timeline.branch()].length();
+  Pseudonyms loaded;
+  for (std::size_t at = 1; at <= length; ++at) {
+    const sim::Action action = timeline.action_before(at);
+    if (comes_from_outside(action)) return true;
+    if (holds_alternative<sim::Install>(action) && !changed(loaded, action, nullptr)) return true;
+  }
+  constexpr std::array kData{Datum::Key, Datum::Value, Datum::Name};
+  if (std::ranges::all_of(kData, [&](Datum kind) { return loaded.all(kind).empty(); }))
+    return false;
+  Pseudonyms typed;
+  for (std::size_t at = 1; at <= length; ++at) {
+    const sim::Action action = timeline.action_before(at);
+    if (holds_alternative<sim::Submit>(action)) (void)changed(typed, action, nullptr);
+  }
+  return std::ranges::any_of(kData, [&](Datum kind) {
+    return std::ranges::any_of(
+        loaded.all(kind), [&](const auto& one) { return !typed.all(kind).contains(one.first); });
+  });
+}
+
+Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms& pseudonyms,
+                                 const ProgressCallback& progress) {
+  const auto found = collect_strings(timeline, pseudonyms);
+  if (!found) return fail(found.error());
+  if (needs_no_copy(timeline, *found, pseudonyms)) {
+    pseudonyms.settle();
+    return timeline;
+  }
+  const script::SavedRun run = script::record(timeline, progress);
+  // A command that produced no action may contain further strings.
+  for (const script::RecordedCommand& command : run.commands)
+    (void)anonymized_line(pseudonyms, command.text);
+  pseudonyms.settle();
+  const std::size_t length = timeline.branches()[timeline.branch()].length();
+  const auto canceled = [] { return fail(Errc::Budget, "copying the run was canceled"); };
   sim::Timeline out(timeline.config());
+  AnonymizedWorld copy(out);
   for (const script::RecordedCommand& command : run.commands) {
-    const auto line = anonymized_line(*pseudonyms, command.text);
+    if (!progress.lasts(out.position(), length)) return canceled();
+    const auto line = anonymized_line(pseudonyms, command.text);
     if (!line) return fail(line.error());
     out.begin_command(*line);
     std::uint64_t steps = 0;
     for (const script::RecordedAction& action : command.actions) steps += action.times;
     for (; steps > 0; --steps) {
       const std::size_t at = out.position() + 1;
-      const auto action = changed(*pseudonyms, timeline.action_before(at), &out.world());
-      if (!action) return stopped_at(at, action.error());
-      const auto done = out.perform(*action);
+      const auto done = changed(pseudonyms, timeline.action_before(at), &copy)
+                            .and_then([&](const sim::Action& one) { return out.perform(one); });
       if (!done) return stopped_at(at, done.error());
+      if (found->has_tokens) copy.note_tokens();
     }
   }
+  if (out.position() < length) return canceled();
   const auto back = out.jump(timeline.position());
   if (!back) return fail(back.error());
-  if (used != nullptr) *used = std::move(*pseudonyms);
   return out;
 }
 

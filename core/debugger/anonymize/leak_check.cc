@@ -13,15 +13,13 @@
 #include "base/text.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/help.h"
-#include "script/runs/run_file.h"
 
 namespace orrery::anonymize {
 namespace {
 
-// The shortest string that is searched for in commands, in binary data and in generated prose.
+// The shortest string that is searched for in commands and in binary data.
 constexpr std::size_t kLeastInCommands = 4;
 constexpr std::size_t kLeastInData = 8;
-constexpr std::size_t kLeastInProse = 16;
 
 bool is_alphanumeric(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0;
@@ -90,16 +88,14 @@ class LeakSearch {
     }
   }
 
-  // `excuse` is fixed text whose words may be in `input` too.
-  Result<void> check(std::string_view input, std::size_t least, std::string_view place,
-                     std::string_view excuse = {}) const {
-    auto found = find(input, least, excuse);
+  Result<void> check(std::string_view input, std::size_t least, std::string_view place) const {
+    auto found = find(input, least);
     if (!found && input.contains('\\')) {
       const std::string plain = without_escapes(input);
-      found = find(plain, least, excuse);
-      if (!found) found = find(without_escapes(plain), least, excuse);
+      found = find(plain, least);
+      if (!found) found = find(without_escapes(plain), least);
     }
-    if (!found && least < kLeastInProse) found = find(decoded_tokens(input), kLeastInData, excuse);
+    if (!found) found = find(decoded_tokens(input), kLeastInData);
     if (!found) return {};
     return fail(Errc::Internal,
                 text("anonymization is incomplete: the original text {} would remain in {}",
@@ -133,8 +129,7 @@ class LeakSearch {
     return nullptr;
   }
 
-  std::optional<std::string_view> find(std::string_view text, std::size_t least,
-                                       std::string_view excuse) const {
+  std::optional<std::string_view> find(std::string_view text, std::size_t least) const {
     for (std::size_t at = 0; at + least <= text.size(); ++at) {
       const auto* known =
           begins_[slot_of(text.substr(at))] ? longest_known(text.substr(at)) : nullptr;
@@ -147,7 +142,7 @@ class LeakSearch {
       const bool is_within_word = (at > 0 && is_alphanumeric(text[at - 1])) ||
                                   (end < text.size() && is_alphanumeric(text[end]));
       if (found.size() < kLeastInData && is_within_word) continue;
-      if (!vocabulary_.contains(found) && !excuse.contains(found)) return found;
+      if (!vocabulary_.contains(found)) return found;
     }
     return std::nullopt;
   }
@@ -184,14 +179,12 @@ Result<void> check_run(const LeakSearch& search, const script::SavedRun& run) {
 
 }  // namespace
 
-Result<void> check_no_leak(const SharedPage& page, const Pseudonyms& pseudonyms) {
-  const auto run = script::read_run("the page", page.html);
-  if (!run) return fail(run.error());
+Result<void> check_no_leak(const script::SavedRun& run, std::string_view title,
+                           const Pseudonyms& pseudonyms) {
   const LeakSearch search(pseudonyms);
-  Result<void> clean = search.check(page.title, kLeastInData, "the title");
-  if (clean) clean = check_run(search, *run);
-  if (clean) clean = search.check(page.html, kLeastInProse, "the page's text", page.web_app);
-  return clean;
+  return search.check(title, kLeastInData, "the title").and_then([&] {
+    return check_run(search, run);
+  });
 }
 
 }  // namespace orrery::anonymize

@@ -24,7 +24,8 @@ inline std::optional<Datum> datum_in(std::string_view field) {
       field == "username") {
     return Datum::Name;
   }
-  if (field == "password" || field == "simple_token") return Datum::Secret;
+  if (field == "password") return Datum::Secret;
+  if (field == "simple_token") return Datum::Token;
   return std::nullopt;
 }
 

@@ -7,6 +7,7 @@
 #include "auth/auth_store.h"
 #include "auth/bcrypt.h"
 #include "base/digest.h"
+#include "base/strings/split.h"
 
 namespace orrery::anonymize {
 namespace {
@@ -176,25 +177,60 @@ bool is_quoted(std::string_view text, std::size_t at, std::size_t size) {
 }  // namespace
 
 Bytes Pseudonyms::operator()(Datum kind, BytesView text) {
-  if (kind == Datum::Secret && auth::is_hash(text)) {
-    return Bytes(text.substr(0, kBcryptPrefixLength)) +
-           (*this)(kind, text.substr(kBcryptPrefixLength));
-  }
+  const bool is_secret = kind == Datum::Secret || kind == Datum::Token;
+  if (is_secret ? text.empty() : keeps_data()) return Bytes(text);
   Texts& known = texts_[static_cast<std::size_t>(kind)];
-  if (!is_settled_) {
-    known.try_emplace(Bytes(text));
-    return Bytes(text);
-  }
-  const auto found = known.find(text);
+  auto found = known.find(text);
+  if (found == known.end() && (is_secret || !is_settled_))
+    found = known.emplace(text, is_secret ? stand_in_for(text) : Bytes()).first;
+  if (!is_settled_) return Bytes(text);
   return found == known.end() ? Bytes(text.size(), 'x') : found->second;
 }
 
+Bytes Pseudonyms::stand_in_for(BytesView secret) {
+  constexpr std::size_t kLetters = 23;  // a to w
+  // bcrypt ignores the rest, so two passwords that begin alike must stay the same.
+  const auto numbered = secret_numbers_.try_emplace(Bytes(secret.substr(0, auth::kLongestPassword)),
+                                                    secret_numbers_.size());
+  Bytes out(auth::is_hash(secret) ? secret.substr(0, kBcryptPrefixLength) : BytesView());
+  std::size_t rest = numbered.first->second;
+  do {
+    out += static_cast<char>('a' + rest % kLetters);
+    rest /= kLetters;
+  } while (rest > 0);
+  if (out.size() < secret.size()) out.resize(secret.size(), 'x');
+  return out;
+}
+
+// etcd 3.4 checks a plaintext password against the hash on a loaded disk, so their stand-ins must match as well.
+void Pseudonyms::match_hashes_to_passwords() {
+  // Each comparison is slow on purpose. A login that is left unmatched fails, and so stops the copy.
+  std::size_t comparisons = 256;
+  Texts& secrets = texts_[static_cast<std::size_t>(Datum::Secret)];
+  for (auto& [hash, hash_stand_in] : secrets) {
+    if (!auth::is_hash(hash)) continue;
+    const auto cost = whole_number<std::int64_t>(BytesView(hash).substr(4, 2)).value_or(0);
+    for (const auto& [password, stand_in] : secrets) {
+      if (auth::is_hash(password) || comparisons == 0) continue;
+      --comparisons;
+      if (!auth::password_matches(hash, password)) continue;
+      hash_stand_in = auth::hash_password(stand_in.substr(0, auth::kLongestPassword), cost,
+                                          digest_bytes(hash_stand_in))
+                          .value_or(hash_stand_in);
+      break;
+    }
+  }
+}
+
 void Pseudonyms::settle() {
-  for (std::size_t i = 0; i < kDatumKinds; ++i) name_all(static_cast<Datum>(i), texts_[i]);
+  for (const Datum kind : {Datum::Key, Datum::Value, Datum::Name})
+    name_all(kind, texts_[static_cast<std::size_t>(kind)]);
+  match_hashes_to_passwords();
   is_settled_ = true;
 }
 
 std::string Pseudonyms::replace_in_text(std::string_view text) const {
+  if (!is_settled_) return std::string(text);
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
     const Entry* best = nullptr;

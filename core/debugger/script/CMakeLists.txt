@@ -32,7 +32,7 @@ orrery_library(console
     console/debugger/line_session.cc console/debugger/marks.cc console/debugger/notable_steps.cc
     console/debugger/pins.cc console/debugger/program_assignments.cc console/debugger/program_links.cc
     console/debugger/program_source.cc console/debugger/question_reading.cc console/debugger/step_search.cc
-    runs/debugger_setup.cc runs/edited_replay.cc runs/function_replay.cc runs/hidden_passwords.cc
+    runs/debugger_setup.cc runs/edited_replay.cc runs/function_replay.cc
     runs/incremental_save.cc runs/recovery_check.cc runs/run_file.cc runs/run_in_html.cc runs/run_settings.cc
     runs/run_writer.cc runs/saved_run.cc runs/saved_run_reader.cc runs/schedule_follower.cc
     console/commands/campaign.cc console/commands/client.cc console/commands/client_keys.cc

@@ -2,9 +2,12 @@
 // therefore an ordinary one, and the debugger shows these lines.
 #include <array>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
 #include <orrery/cluster.h>
+#include <unistd.h>
 #include <utility>
 
 #include "base/text.h"
@@ -377,10 +380,21 @@ std::string Cluster::run(std::string_view lines) {
 // core/tools/platform is not used here, because every user of the library would have to link its dependencies.
 void Cluster::save(const std::string& file) const {
   const std::string run = script::to_text(script::record(impl_->interpreter.timeline()));
-  std::ofstream out(file, std::ios::binary);
+  std::error_code error;
+  const bool is_stream = std::filesystem::is_other(file, error);
+  const bool holds_data =
+      std::filesystem::is_regular_file(file, error) && !std::filesystem::is_empty(file, error);
+  if (holds_data && !file.ends_with(".orrery"))
+    throw Error(text("cannot write {}: it exists, and its name does not end in .orrery", file));
+  // A failure must leave the old file whole.
+  const std::string unsaved = is_stream ? file : text("{}.unsaved-{}", file, ::getpid());
+  std::ofstream out(unsaved, std::ios::binary);
   out << run;
   out.close();
-  if (!out) throw Error(text("cannot write {}: {}", file, std::strerror(errno)));
+  if (out && (is_stream || std::rename(unsaved.c_str(), file.c_str()) == 0)) return;
+  const std::string reason = std::strerror(errno);
+  if (!is_stream) std::filesystem::remove(unsaved, error);
+  throw Error(text("cannot write {}: {}", file, reason));
 }
 
 }  // namespace orrery

@@ -12,7 +12,7 @@ orrery_library(cli
     mirror/client_program_replay.cc mirror/compare_with_etcd.cc
     control/control_script.cc control/control_server.cc
   USES base raft_script sim datadir console terminal scenario outcomes platform node_runner fuzz course net net_server net_live
-    net_client etcd exporter importer anonymize mirror function_grader raft_grader gradebook authoring)
+    net_client etcd exporter importer mirror function_grader raft_grader gradebook authoring)
 # As an object of its own, it is all that ORRERY_FAST recompiles here.
 set_source_files_properties(unoptimized_notice.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS ORRERY_IS_FAST=$<BOOL:${ORRERY_FAST}>)

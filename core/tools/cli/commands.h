@@ -5,10 +5,13 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/print.h"
+#include "course/authoring/zip_writer.h"
+#include "platform/output_file.h"
 
 namespace orrery::cli {
 
@@ -68,6 +71,17 @@ int classroom(const std::vector<std::string>& args);
 // Answers a question about etcd by playing a scenario. `args` is its number, name or keywords. Empty lists them all.
 int ask(const std::vector<std::string>& args);
 
+// The files that the options of `grade` name, as the replacement rule has handed them out.
+struct GradeOutputs {
+  platform::OutputFile csv;
+  platform::OutputFile html;
+  platform::OutputFile moodle;
+  platform::OutputFile canvas;
+  platform::OutputFile gradescope;
+  platform::OutputFile junit;
+  std::optional<course::FolderOrZip> feedback;
+};
+
 struct GradeOptions {
   std::string what;                // a lab's number, name or folder
   std::vector<std::string> files;  // records (none = the default), or a function such as vote.cc
@@ -85,14 +99,15 @@ struct GradeOptions {
   std::string count;  // "record", "code" or "both"; empty = whatever was submitted
   std::string
       credit;  // "right" or "any": the answers that earn points; empty = the class's, or "right"
-  std::string code_scores;   // from the class server, which has graded the code already
-  std::string feedback;      // pages for the students: a folder, or a *.zip
-  bool whole = false;        // make each feedback page self-contained
-  std::size_t see = 0;       // open the run that shows this lost point of a function
-  std::string save;          // folder for those runs; empty = the default
-  std::string build;         // build folder to link the function against; empty = this program's
-  std::string page;          // the web app's build folder, to link the function there too
-  std::string program = {};  // the words after `--`: the command that starts the student's node
+  std::string code_scores;    // from the class server, which has graded the code already
+  std::string feedback;       // pages for the students: a folder, or a *.zip
+  bool whole = false;         // make each feedback page self-contained
+  std::size_t see = 0;        // open the run that shows this lost point of a function
+  std::string save;           // folder for those runs; empty = the default
+  std::string build;          // build folder to link the function against; empty = this program's
+  std::string page;           // the web app's build folder, to link the function there too
+  std::string program = {};   // the words after `--`: the command that starts the student's node
+  GradeOutputs outputs = {};  // grade() fills them in
 };
 
 // Grades a lab and explains the lost points.

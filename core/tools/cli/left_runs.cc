@@ -1,7 +1,6 @@
 #include "cli/left_runs.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <string>
 #include <vector>
 
@@ -11,6 +10,7 @@
 #include "cli/print.h"
 #include "platform/destination.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/user_directories.h"
 #include "script/console/syntax/parser.h"
 
@@ -37,12 +37,13 @@ Result<std::string> add_run(const std::string& folder, const std::string& run, b
     for (const std::string& name : platform::names_in(folder))
       last = std::max(last, whole_number<std::size_t>(name.substr(0, name.find('.'))).value_or(0));
     file = text("{}/{}.orrery", folder, last + 1);
-    auto written = platform::write_file(file, run, {.is_private = true, .is_synced = is_synced});
+    auto written =
+        platform::write_own_file(file, run, {.is_private = true, .is_synced = is_synced});
     if (written && last >= kKeptRuns)
-      (void)std::remove(text("{}/{}.orrery", folder, last + 1 - kKeptRuns).c_str());
+      (void)platform::remove_own(text("{}/{}.orrery", folder, last + 1 - kKeptRuns));
     return written;
   };
-  return platform::make_folder(folder)
+  return platform::make_own_folder(folder)
       .and_then([&] { return platform::with_lock_on(folder + "/1.orrery", add); })
       .transform([&] { return file; });
 }

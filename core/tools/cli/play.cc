@@ -12,7 +12,6 @@
 #include "course/lab_catalog.h"
 #include "course/script_output_format.h"
 #include "narration/key_and_entry_format.h"
-#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/terminal.h"
 #include "session/script_player.h"
@@ -76,7 +75,8 @@ void print_violations(const std::vector<course::ViolatedInvariant>& broken,
   }
 }
 
-int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOptions& options) {
+int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOptions& options,
+           const platform::OutputFile& output) {
   const sim::World& world = play.session().interpreter().world();
   for (const script::TextPlace& place : play.session().prose_differences()) {
     err(
@@ -88,7 +88,7 @@ int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOpti
   }
   int status = error ? stopped(*error) : kHolds;
   if (!options.save.empty()) {
-    const auto saved = play.session().save(options.save);
+    const auto saved = play.session().save(output);
     if (!saved) return stopped(saved.error());
   }
   // A script that the user quit early has not been shown to pass.
@@ -124,11 +124,13 @@ int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOpti
 }
 
 int rewrite(const std::string& file, const course::Capabilities& capabilities) {
+  const auto output = platform::OutputFile::named(file, "", {.is_given = true});
+  if (!output) return stopped(output.error());
   auto script = course::script_in(file);
   if (!script) return stopped(script.error());
   const auto played = course::rewrite(std::move(*script), capabilities);
   if (!played) return stopped(played.error());
-  const auto written = platform::write_file(file, script::to_text(*played));
+  const auto written = output->write(script::to_text(*played));
   return written ? kHolds : stopped(written.error());
 }
 
@@ -144,9 +146,8 @@ int play(const PlayOptions& options) {
   }
   const auto file = course::find_script(options.what);
   if (!file) return stopped(file.error());
-  const auto writable = options.rewrite ? platform::check_destination(*file)
-                                        : check_output(options.save, course::kRunEndings, {*file});
-  if (!writable) return stopped(writable.error());
+  const auto output = named_output(options.save, platform::kRunEndings, {*file});
+  if (!output) return stopped(output.error());
   if (options.rewrite) return rewrite(*file, script_capabilities(options.trust));
   auto play = ScriptPlayer::open(*file);
   if (!play) return stopped(play.error());
@@ -166,7 +167,7 @@ int play(const PlayOptions& options) {
     stays = show(scene, *play, options, style, reasons);
     error = scene.outcome.error;
   }
-  return finish(*play, error, options);
+  return finish(*play, error, options, *output);
 }
 
 }  // namespace orrery::cli

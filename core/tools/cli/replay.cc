@@ -8,6 +8,7 @@
 #include "course/script_output_format.h"
 #include "own_raft/raft_script/script.h"
 #include "platform/files.h"
+#include "platform/output_file.h"
 #include "script/runs/debugger_setup.h"
 #include "script/runs/run_file.h"
 
@@ -94,7 +95,10 @@ int raft_script_one(const std::string& file, bool rewrite) {
         {Errc::Budget, text("{}: nothing was checked, because it has no commands", file)});
   }
   if (rewrite && !report->ok()) {
-    const auto written = platform::write_file(file, report->rewritten);
+    const auto written = platform::OutputFile::named(file, "", {.is_given = true})
+                             .and_then([&](const platform::OutputFile& same) {
+                               return same.write(report->rewritten);
+                             });
     if (!written) return stopped(written.error());
     out(text("{}: {} of {} answers rewritten\n", file, report->mismatches, report->directives));
     return kHolds;

@@ -1,6 +1,5 @@
 #include "cli/serve.h"
 
-#include <cstdio>
 #include <unistd.h>
 
 #include "base/text.h"
@@ -12,6 +11,7 @@
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
+#include "platform/output_file.h"
 #include "platform/terminal.h"
 #include "serve/etcd/serving/auth_token.h"
 #include "serve/etcd/serving/live_console.h"
@@ -90,9 +90,14 @@ int save(net::LiveServer& api_server, const std::string& named) {
   if (!run) return stopped(run.error());
   const std::string appended = api_server.record();
   const std::string& file = !appended.empty() && platform::holds_data(named) ? appended : named;
-  const auto written = platform::write_file(file, script::to_text(*run), {.is_private = true});
+  const auto recording = platform::OutputFile::named(appended, "", {.is_same_run = true});
+  const auto written = (file == appended ? recording : platform::OutputFile::derived(named))
+                           .and_then([&](const platform::OutputFile& output) {
+                             return output.write(script::to_text(*run), {.is_private = true});
+                           });
   if (!written) return stopped(written.error());
-  if (!appended.empty() && appended != file) (void)std::remove(appended.c_str());
+  if (!appended.empty() && appended != file)
+    (void)recording.and_then(&platform::OutputFile::remove);
   err(text("orrery: saved the run ({} actions) to {}\n", script::action_count(*run), file));
   return kHolds;
 }
@@ -139,12 +144,11 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& serv
       "The simulation is paused: client requests wait until you advance it with `step` (one "
       "step)\nor `settle` (until the cluster is idle). `help` lists the commands, `quit` exits.\n");
   if (options.record.empty()) return status;
-  std::string file = options.record;
-  for (int number = 2; platform::holds_data(file); ++number)
-    file = platform::numbered_path(options.record, number);
-  const auto saved = session.save(file, true);
-  if (saved && file != options.record)
-    err(text("orrery: saved the run to {}, because {} exists\n", file, options.record));
+  const auto file = platform::OutputFile::numbered(options.record);
+  if (!file) return stopped(file.error());
+  const auto saved = session.save(*file, true);
+  if (saved && file->path() != options.record)
+    err(text("orrery: saved the run to {}, because {} exists\n", file->path(), options.record));
   return saved ? status : stopped(saved.error());
 }
 

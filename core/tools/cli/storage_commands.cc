@@ -96,13 +96,13 @@ int check_db(const CheckDbOptions& options) {
 }
 
 int snapshot_save(const SnapshotOptions& options) {
-  const auto writable = check_output(options.to, course::kSnapshotEndings, {db_path(options.file)});
-  if (!writable) return stopped(writable.error());
+  const auto output = named_output(options.to, platform::kSnapshotEndings, {db_path(options.file)});
+  if (!output) return stopped(output.error());
   const auto blocks = read_db(options.file);
   if (!blocks) return status_of(options.file, blocks.error());
   const auto snapshot = datadir::save_snapshot(*blocks);
   if (!snapshot) return status_of(options.file, snapshot.error());
-  const auto written = platform::write_file(options.to, *snapshot, {.is_private = true});
+  const auto written = output->write(*snapshot, {.is_private = true});
   return written ? kHolds : stopped(written.error());
 }
 

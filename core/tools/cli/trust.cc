@@ -4,7 +4,6 @@
 #include "base/text.h"
 #include "cli/print.h"
 #include "course/function_grader/bridge/runner.h"
-#include "platform/destination.h"
 #include "platform/terminal.h"
 #include "session/file_session.h"
 
@@ -57,11 +56,9 @@ course::Capabilities input_capabilities(bool trusts_files) {
   return trusts_files ? user_capabilities(true) : course::Capabilities();
 }
 
-Result<void> check_output(const std::string& path, std::string_view endings,
-                          const std::vector<std::string>& inputs) {
-  return platform::check_destination(path, inputs).and_then([&] {
-    return course::check_replacement(path, endings, user_capabilities());
-  });
+Result<platform::OutputFile> named_output(const std::string& path, std::string_view endings,
+                                          const std::vector<std::string>& inputs) {
+  return platform::OutputFile::named(path, endings, user_capabilities().consent(), inputs);
 }
 
 void report_diverted_files(const course::FileSession& session) {

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "platform/output_file.h"
 #include "session/capabilities.h"
-#include "session/file_replacement.h"
 
 namespace orrery::course {
 class FileSession;  // session/file_session.h
@@ -31,10 +31,10 @@ course::Capabilities script_capabilities(bool trusts_files = false);
 // For a script that is only input, as to `export`.
 course::Capabilities input_capabilities(bool trusts_files);
 
-// Checks, before a command starts to work, that it can write the file and would replace nothing that it must not.
-// `endings` are those that fit its output (session/file_replacement.h). An empty path stands for no output.
-Result<void> check_output(const std::string& path, std::string_view endings,
-                          const std::vector<std::string>& inputs = {});
+// Applies the replacement rule to a file that the user has named, with --force and the terminal as their consent.
+// An empty path stands for no output.
+Result<platform::OutputFile> named_output(const std::string& path, std::string_view endings,
+                                          const std::vector<std::string>& inputs = {});
 
 // Tells the user which files a script did not get to write.
 void report_diverted_files(const course::FileSession& session);

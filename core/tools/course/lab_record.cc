@@ -13,6 +13,7 @@
 #include "course/lab_catalog.h"
 #include "course/lab_record_format.h"
 #include "course/record_combining.h"
+#include "course/record_file.h"
 #include "course/record_integrity.h"
 #include "platform/destination.h"
 #include "platform/files.h"
@@ -31,7 +32,8 @@ Result<std::string> put_aside(const std::string& file) {
   if (!bytes) return fail(bytes.error());
   std::string aside = file + ".damaged";
   for (int i = 2; platform::file_exists(aside); ++i) aside = text("{}.damaged-{}", file, i);
-  const auto kept = platform::write_file(aside, *bytes);
+  const auto kept = platform::OutputFile::derived(aside).and_then(
+      [&](const platform::OutputFile& copy) { return copy.write(*bytes); });
   return kept ? Result<std::string>(aside) : fail(kept.error());
 }
 
@@ -55,18 +57,15 @@ Result<RecordText> current_record(const std::string& file) {
 // Writes what `updated` returns, while no other process updates the file.
 Result<void> update_record(const std::string& file,
                            const std::function<Result<RecordText>()>& updated) {
-  const std::string folder = platform::folder_of(file);
-  if (!folder.empty()) {
-    if (const auto made = platform::make_folder(folder); !made) return made;
-  }
+  const auto output = record_output(file);
+  if (!output) return fail(output.error());
   return platform::with_lock_on(file, [&]() -> Result<void> {
     const auto all = updated();
     if (!all) return fail(all.error());
     // The script form has room for one lab only. Readers recognize JSON under any name.
-    if (file.ends_with(".json") || all->labs.size() != 1)
-      return platform::write_file(file, to_json(*all));
+    if (file.ends_with(".json") || all->labs.size() != 1) return output->write(to_json(*all));
     const auto& [lab, parts] = *all->labs.begin();
-    return platform::write_file(file, to_script(lab, all->student, parts));
+    return output->write(to_script(lab, all->student, parts));
   });
 }
 
@@ -75,18 +74,6 @@ Result<StoredRecord> stored_in(const std::string& file) {
   auto bytes = platform::file_exists(file) ? platform::read_file(file) : std::string();
   if (!bytes) return fail(bytes.error());
   return StoredRecord{file, std::move(*bytes)};
-}
-
-// Any script, any JSON object and a page of Markdown headings can be read as a record of no lab, and writing that
-// record back would destroy them.
-Result<void> check_is_record(const StoredRecord& file) {
-  if (file.bytes.empty()) return {};
-  const auto read = read_record(file.name, file.bytes);
-  const auto is_named = [](const auto& lab) { return !lab.first.empty(); };
-  if (read && std::ranges::any_of(read->labs, is_named)) return {};
-  return fail(Errc::InvalidArgument,
-              text("{} exists and is not a lab record, so it was left as it is. Name a new file.{}",
-                   file.name, read ? "" : "\n" + read.error().detail));
 }
 
 }  // namespace
@@ -129,6 +116,7 @@ Result<LabRecord> LabRecord::read(std::string file, std::string_view bytes, std:
 }
 
 Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::string& warning) {
+  if (const auto fits = check_record_file(file); !fits) return fail(fits.error());
   auto out = open(file, lab);
   if (out || out.error().code != Errc::Syntax) return out;
   if (platform::read_file(file) == std::string()) return LabRecord(std::move(file), std::move(lab));
@@ -220,7 +208,6 @@ Result<void> LabRecord::copy_to(const std::string& file) const {
   return update_record(file, [&]() -> Result<RecordText> {
     const auto there = stored_in(file);
     if (!there) return fail(there.error());
-    if (const auto fits = check_is_record(*there); !fits) return fail(fits.error());
     return combine_stored({*there, {file_, to_json(own)}});
   });
 }

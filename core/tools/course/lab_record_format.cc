@@ -354,7 +354,7 @@ Result<RecordText> read_record(const std::string& file, std::string_view bytes) 
 
 std::string to_script(const std::string& lab, const std::string& student,
                       const PartRecords& parts) {
-  std::string out = "# What was done in a lab, part by part: `orrery grade` looks at it.\n";
+  std::string out = text("{}\n", kRecordHeading);
   if (!lab.empty()) out += text("{} {}\n", kLab, lab);
   if (!student.empty()) out += text("{} {}\n", kStudent, on_one_line(student));
   for (const auto& [part, record] : parts) {

@@ -12,6 +12,10 @@
 
 namespace orrery::course {
 
+// The first line of a record in the form of a script.
+inline constexpr std::string_view kRecordHeading =
+    "# What was done in a lab, part by part: `orrery grade` looks at it.";
+
 struct RecordText {
   std::string student = {};
   std::map<std::string, PartRecords> labs = {};  // by name; a script without one uses ""

@@ -14,6 +14,7 @@ endif()
 
 orrery_library(platform
   SOURCES
+    appended_file.cc output_file.cc own_files.cc
     data_dir.cc destination.cc disk_quota.cc files.cc interrupt.cc line_editor.cc parent_process.cc print.cc real_path.cc system_calls.cc
     temp_directory.cc temp_scope.cc terminal.cc unsaved_file.cc user_directories.cc wake_pipe.cc worker_pool.cc archive/lazy_file_copy.cc
     archive/read_data_dir.cc archive/sparse_file_writer.cc archive/unpack.cc archive/extract.cc
@@ -21,9 +22,10 @@ orrery_library(platform
     disk_mirror/disk_mirror.cc disk_mirror/memory_mapped_wal.cc disk_mirror/fsync_thread_pool.cc sandbox/child_process.cc
     sandbox/coprocess.cc sandbox/environment.cc sandbox/filesystem_jail.cc sandbox/free_memory.cc sandbox/interpreter_shims.cc
     sandbox/resource_limits.cc sandbox/sandbox.cc sandbox/seccomp_filter.cc system_layer_${system}.cc poller_${system}.cc
+    own_data_dir.cc
   USES base disk
   LINKS ${ORRERY_EDITLINE} ${seccomp} LibArchive::LibArchive ZLIB::ZLIB)
-target_compile_definitions(orrery_platform PRIVATE $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
+target_compile_definitions(orrery_platform PRIVATE ORRERY_RAW_WRITES $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
 if(ORRERY_ICONV)
   target_link_libraries(orrery_platform PUBLIC ${ORRERY_ICONV})
 endif()

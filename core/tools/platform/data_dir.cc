@@ -1,5 +1,6 @@
 #include "platform/data_dir.h"
 
+#include <algorithm>
 #include <fcntl.h>
 #include <filesystem>
 #include <sys/stat.h>
@@ -96,20 +97,16 @@ Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder) {
   return {};
 }
 
-Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder) {
-  const std::string made = folder + "/member.new";
-  const std::string old = folder + "/member.old";
-  std::error_code error;
-  std::filesystem::remove_all(made, error);
-  std::filesystem::remove_all(old, error);
-  if (const auto written = write_data_dir(disk, made); !written) return written;
-  const std::string member = folder + "/member";
-  const bool is_done = ::rename(member.c_str(), old.c_str()) == 0 &&
-                       ::rename((made + "/member").c_str(), member.c_str()) == 0;
-  if (!is_done) return failed("replace", member);
-  std::filesystem::remove_all(made, error);
-  std::filesystem::remove_all(old, error);
-  return {};
+bool holds_disk(const std::string& folder, const disk::Disk& disk) {
+  const auto there = read_data_dir(folder);
+  if (!there || there->paths() != disk.paths()) return false;
+  return std::ranges::all_of(disk.paths(), [&](const std::string& path) {
+    const std::uint64_t stored =
+        std::max(there->stored_size(path).value_or(0), disk.stored_size(path).value_or(0));
+    const auto bytes = there->read(path, 0, stored);
+    return there->size(path).value_or(0) == disk.size(path).value_or(0) && bytes &&
+           *bytes == disk.read(path, 0, stored).value_or("?");
+  });
 }
 
 }  // namespace orrery::platform

@@ -23,7 +23,7 @@ std::uint64_t bytes_on_disk(const std::string& path);
 // Writes every file as the member would read it, into a folder that must be new or empty.
 Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder);
 
-// The same, atomically replacing the member that is already there.
-Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder);
+// Whether the folder has exactly the files of this disk.
+bool holds_disk(const std::string& folder, const disk::Disk& disk);
 
 }  // namespace orrery::platform

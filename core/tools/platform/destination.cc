@@ -77,14 +77,6 @@ std::string numbered_path(const std::string& path, int number) {
   return text("{}-{}{}", path.substr(0, at), number, path.substr(at));
 }
 
-Result<std::string> write_new_file(const std::string& path, std::string_view bytes,
-                                   const FileWriteOptions& how) {
-  std::string unused = path;
-  for (int number = 2; holds_data(unused) && read_file(unused).value_or("") != bytes; ++number)
-    unused = numbered_path(path, number);
-  return write_file(unused, bytes, how).transform([&] { return unused; });
-}
-
 Result<void> check_destination(const std::string& path, const std::vector<std::string>& inputs) {
   if (path.empty() || is_stream(path)) return {};
   if (folder_exists(path)) {

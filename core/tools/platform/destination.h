@@ -1,5 +1,4 @@
-// Protects the files that Orrery writes. A command checks its destination before it starts to work, so that a typo
-// costs no results and an output never replaces an input. Processes that update one file take turns.
+// Examines the paths at which Orrery may write, and makes processes that update one file take turns.
 #pragma once
 
 #include <functional>
@@ -25,11 +24,8 @@ bool holds_data(const std::string& path);
 
 // "runs/a-2.orrery" for "runs/a.orrery" and 2. Number 1 is the path itself.
 std::string numbered_path(const std::string& path, int number);
-// Writes to `path`, or to the first free numbered path if a file with other bytes is there. Returns the one it took.
-Result<std::string> write_new_file(const std::string& path, std::string_view bytes,
-                                   const FileWriteOptions& how = {});
 
-// Checks that write_file() can write the path and would replace none of `inputs`. Changes nothing. An empty path
+// Checks that the path can be written and is none of `inputs`. Changes nothing. An empty path
 // stands for no output and passes.
 Result<void> check_destination(const std::string& path,
                                const std::vector<std::string>& inputs = {});

@@ -1,6 +1,4 @@
-// Reads and writes whole files on the host. A write goes to a temporary file that is synced and then renamed, so
-// readers see either the old or the new content, and a full disk destroys nothing. A symbolic link is followed, and
-// a device or pipe is written in place.
+// Reads whole files on the host, and has the raw write on which output_file.h and own_files.h are built.
 #pragma once
 
 #include <cstdint>
@@ -27,8 +25,13 @@ inline constexpr std::uint64_t kMaxStoredBytes = 20'000'000'000;
 
 // Errors name the path, and either the system's reason or the limit that was exceeded.
 Result<std::string> read_file(const std::string& path, std::uint64_t max_bytes = kMaxReadBytes);
+// Only this library and the tests may write to a bare path.
+#ifdef ORRERY_RAW_WRITES
+// Writes to a temporary file that is synced and then renamed, so readers see either the old or the new content, and a
+// full disk destroys nothing. A symbolic link is followed, and a device or pipe is written in place.
 Result<void> write_file(const std::string& path, std::string_view bytes,
                         const FileWriteOptions& how = {});
+#endif
 bool file_exists(const std::string& path);
 bool folder_exists(const std::string& path);
 // The names of the files and folders in a folder, sorted; none when it cannot be read.

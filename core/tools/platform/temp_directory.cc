@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "platform/own_files.h"
 #include "platform/system_calls.h"
 #include "platform/system_layer.h"
 
@@ -23,9 +24,11 @@ TempDirectory::TempDirectory() : TempDirectory(default_directory()) {}
 TempDirectory::TempDirectory(const std::string& place) {
   std::string name = place + "/orrery-XXXXXX";
   if (::mkdtemp(name.data()) != nullptr) folder_ = name;
+  note_owned(folder_);
 }
 
 TempDirectory::~TempDirectory() {
+  forget_owned(folder_);
   std::error_code error;
   if (!folder_.empty()) std::filesystem::remove_all(folder_, error);
 }

@@ -55,7 +55,7 @@ orrery_library(net_live
     peer/clock_probe.cc peer/cluster_view.cc peer/dial.cc peer/incoming_connection.cc peer/message_stream.cc
     peer/outgoing_connection.cc peer/peer_calls.cc peer/peer_connection.cc peer/peer_identity.cc
     peer/peer_transport.cc peer/peer_warnings.cc server/defrag_space.cc server/live_server.cc
-    server/live_server_peers.cc server/remote_members.cc server/run_recording_file.cc server/start_without_wal.cc
+    server/live_server_peers.cc server/remote_members.cc server/start_without_wal.cc
     tls/self_signed.cc
   USES base proto auth datadir diagnose disk server client sim narration platform console net net_json net_server)
 

@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "base/result.h"
+#include "platform/output_file.h"
 #include "sim/config.h"
 
 namespace orrery::course {
@@ -78,6 +79,9 @@ struct Capabilities {
   }
 
   bool user_confirms(const std::string& question) const { return confirms && confirms(question); }
+
+  // What these capabilities allow the replacement rule to do.
+  platform::Consent consent() const { return {.is_given = replaces_files, .confirms = confirms}; }
 
   // What a script gets that is opened by a command with these capabilities.
   Capabilities for_opened_file() const {

@@ -9,7 +9,6 @@
 #include "platform/archive/read_data_dir.h"
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
-#include "platform/destination.h"
 #include "platform/files.h"
 #include "script/console/debugger/counterexample_run.h"
 #include "script/console/expected_output_comparison.h"
@@ -33,9 +32,9 @@
 #include "search/fuzz/rule_search.h"
 #include "search/outcomes/outcomes_command.h"
 #include "session/add_ons.h"
-#include "session/file_replacement.h"
 #include "session/run_to_script.h"
 #include "session/source_text.h"
+#include "session/why_report.h"
 #include "sim/student_function.h"
 #include "sim/world_lookups.h"
 
@@ -140,9 +139,11 @@ bool is_result(const script::Outcome& outcome, const script::Command& command,
 }
 
 // requires: the outcome's demand is an AskScenario
-Result<void> answer_about(scenario::EditableScenario& lines, script::Interpreter& run,
-                          script::Outcome& outcome) {
+Result<void> answer_about(FileSession& session, script::Outcome& outcome) {
   const auto command = get<script::AskScenario>(std::exchange(outcome.demand, {})).command;
+  if (command.row->name == "why") return run_why_report(session, command.arguments, outcome);
+  scenario::EditableScenario& lines = session.scenario();
+  script::Interpreter& run = session.interpreter();
   return command.row->name == "outcomes"
              ? outcomes::run_outcomes_command(lines, run, command.arguments, outcome)
              : scenario::run_scenario_command(lines, run, command.arguments, outcome);
@@ -169,11 +170,12 @@ std::vector<std::string> carried_expectations(const script::Script& script,
   return {text("{}all, because the script uses `scenario`", scenario::kLeftOutPrefix)};
 }
 
-Result<void> write_scenario(const FileSession& session, const std::string& file,
+Result<void> write_scenario(const FileSession& session, const platform::OutputFile& output,
                             const ProgressCallback& progress, script::Outcome& outcome) {
+  const std::string& file = output.path();
   const auto lines = session.scenario().script_lines(session.interpreter(), progress);
   if (!lines) return fail(lines.error().code, text("{}: {}", file, lines.error().detail));
-  auto written = write_with_disks(session.interpreter().timeline(), *lines, file);
+  auto written = write_with_disks(session.interpreter().timeline(), *lines, output);
   const auto is_left_out = [](const std::string& line) {
     return line.starts_with(scenario::kLeftOutPrefix);
   };
@@ -302,7 +304,7 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   script::Outcome outcome = std::move(played.outcome);
   const std::vector<script::Piece> own = outcome.pieces;
   const auto done = holds_alternative<script::AskScenario>(outcome.demand)
-                        ? answer_about(scenario(), interpreter_, outcome)
+                        ? answer_about(*this, outcome)
                         : do_demand(outcome, command.place);
   if (!done) {
     outcome.error =
@@ -400,23 +402,16 @@ Result<void> FileSession::compare(std::string_view file, const script::ScriptBlo
   return data;
 }
 
-template <class Writer>
-Result<void> FileSession::check_replaceable(const Output& output, const std::string& path,
-                                            Writer writer) {
-  if (!platform::holds_data(path)) return {};
-  Capabilities allowed = capabilities_;
-  allowed.replaces_files = allowed.replaces_files || files_.has_written(output.name) ||
-                           (output.is_forced && !allowed.stays_near);
-  // A later state of the same run may also replace a recording.
-  const bool is_same_run = output.is_run && files_.holds_run(path, interpreter_.timelines());
-  if (is_same_run && (!allowed.stays_near || allowed.replaces_files)) return {};
-  if (!allowed.stays_near) return check_replacement(path, output.endings, allowed);
-  // A script that is played again writes the same bytes, which destroys nothing.
-  const auto trial = files_.to_write(output.name, "", {});
-  if (trial && writer(*trial) &&
-      platform::read_file(*trial).value_or("") == platform::read_file(path).value_or("?"))
-    return {};
-  return check_replacement(path, kUnnamedFile, allowed);
+Result<platform::OutputFile> FileSession::file_for(const Output& output,
+                                                   const std::string& path) const {
+  const bool is_scripts_choice = capabilities_.stays_near;
+  platform::Consent consent = capabilities_.consent();
+  consent.is_given = consent.is_given || files_.has_written(output.name) ||
+                     (output.is_forced && !is_scripts_choice);
+  consent.is_same_run = output.is_run && files_.holds_run(path, interpreter_.timelines()) &&
+                        (!is_scripts_choice || consent.is_given);
+  return is_scripts_choice ? platform::OutputFile::derived(path, consent)
+                           : platform::OutputFile::named(path, output.endings, consent);
 }
 
 template <class Writer>
@@ -430,7 +425,6 @@ Result<void> FileSession::write(const Output& output, const script::TextPlace& f
   const auto path =
       files_.to_write(name, from.file, belongs_to_lab ? Capabilities() : capabilities_);
   if (!path) return fail(path.error());
-  if (const auto allowed = check_replaceable(output, *path, writer); !allowed) return allowed;
   if (const Result<void> done = writer(*path); !done) return done;
   if (output.is_run) files_.note_run_in(*path, interpreter_.timelines());
   files_.note_written(name, *path);
@@ -445,12 +439,25 @@ Result<void> FileSession::write(const Output& output, const script::TextPlace& f
 // step, with no breakpoints, so its `load` restores only the branch.
 Result<void> FileSession::save_as_asked(const script::Save& asked, const script::TextPlace& from,
                                         script::Outcome& outcome) {
-  return write({asked.file, kRunEndings, true, asked.is_forced}, from, outcome,
-               [&](const std::string& path) {
-                 if (path.ends_with(".crank"))
-                   return write_scenario(*this, path, progress_callback_, outcome);
-                 return asked.only_branch ? save_branch(path) : save(path);
-               });
+  const Output output{asked.file, platform::kRunEndings, true, asked.is_forced};
+  return write(output, from, outcome, [&](const std::string& path) {
+    return file_for(output, path).and_then([&](const platform::OutputFile& file) {
+      if (path.ends_with(".crank")) return write_scenario(*this, file, progress_callback_, outcome);
+      return asked.only_branch ? save_branch(file) : save(file);
+    });
+  });
+}
+
+Result<void> FileSession::save_snapshot(const script::WriteFile& asked,
+                                        const script::TextPlace& from, script::Outcome& outcome) {
+  const Output output{asked.file, platform::kSnapshotEndings};
+  auto written = write(output, from, outcome, [&](const std::string& path) {
+    return file_for(output, path).and_then([&](const platform::OutputFile& file) {
+      return file.write(asked.bytes.view(), {.is_private = true});
+    });
+  });
+  if (!written) withdraw_saved_message(asked.file, outcome);
+  return written;
 }
 
 Result<void> FileSession::do_demand(script::Outcome& outcome, const script::TextPlace& from) {
@@ -469,13 +476,7 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
             return write({one.folder}, from, outcome,
                          [&](Path path) { return eject(one.member, path); });
           },
-          [&](const script::WriteFile& one) {
-            auto written = write({one.file, kSnapshotEndings}, from, outcome, [&](Path path) {
-              return platform::write_file(path, one.bytes.view(), {.is_private = true});
-            });
-            if (!written) withdraw_saved_message(one.file, outcome);
-            return written;
-          },
+          [&](const script::WriteFile& one) { return save_snapshot(one, from, outcome); },
           [&](const script::RestoreSnapshot& one) {
             return read(one.file,
                         [&](Path path) { return restore_from(one, path, interpreter_, outcome); });
@@ -535,26 +536,26 @@ Result<std::string> FileSession::saved_text() const {
   return script::to_text(*run);
 }
 
-Result<void> FileSession::save(const std::string& file, bool is_private) const {
-  if (file.ends_with(".crank")) return save_branch(file);
+Result<void> FileSession::save(const platform::OutputFile& file, bool is_private) const {
+  if (file.path().ends_with(".crank")) return save_branch(file);
   const auto saved = saved_text();
-  if (!saved) return fail(saved.error().code, text("{}: {}", file, saved.error().detail));
+  if (!saved) return fail(saved.error().code, text("{}: {}", file.path(), saved.error().detail));
   const bool has_data = is_private || has_outside_data(interpreter_.timeline());
-  return platform::write_file(file, *saved, {.is_private = has_data});
+  return file.write(*saved, {.is_private = has_data});
 }
 
-Result<void> FileSession::write_script(const std::string& file) const {
+Result<void> FileSession::write_script(const platform::OutputFile& file) const {
   script::Outcome unread;
   return write_scenario(*this, file, progress_callback_, unread);
 }
 
-Result<void> FileSession::save_branch(const std::string& file) const {
-  if (file.ends_with(".crank")) return write_script(file);
+Result<void> FileSession::save_branch(const platform::OutputFile& file) const {
+  if (file.path().ends_with(".crank")) return write_script(file);
   const script::SavedRun run = script::record(interpreter_.timeline(), progress_callback_);
   if (!progress_callback_.lasts(0, 0))
-    return fail(Errc::Budget, text("{}: saving was canceled", file));
+    return fail(Errc::Budget, text("{}: saving was canceled", file.path()));
   const bool has_data = has_outside_data(interpreter_.timeline());
-  return platform::write_file(file, script::to_text(run), {.is_private = has_data});
+  return file.write(script::to_text(run), {.is_private = has_data});
 }
 
 Result<void> FileSession::eject(const std::string& member, const std::string& folder) const {

@@ -58,9 +58,9 @@ class FileSession {
 
   // Saves the whole run, or its current branch as a script. `is_private` makes the file readable only by its owner,
   // which is always done if the run has a real cluster's data.
-  Result<void> save(const std::string& file, bool is_private = false) const;
+  Result<void> save(const platform::OutputFile& file, bool is_private = false) const;
   // Writes the current branch as a script, which has the lines of its scenario.
-  Result<void> write_script(const std::string& file) const;
+  Result<void> write_script(const platform::OutputFile& file) const;
   // The text of the saved run, with all branches, marks, breakpoints, pins, invariants and the position.
   Result<std::string> saved_text() const;
   // Its lines for the marks, breakpoints, pins, invariants and the scenario.
@@ -117,20 +117,21 @@ class FileSession {
   void note_expected(const script::CommandBody& body);
   Result<void> save_as_asked(const script::Save& asked, const script::TextPlace& from,
                              script::Outcome& outcome);
+  Result<void> save_snapshot(const script::WriteFile& asked, const script::TextPlace& from,
+                             script::Outcome& outcome);
   Result<void> do_demand(script::Outcome& outcome, const script::TextPlace& from);
   struct Output {
     std::string name;
-    std::string_view endings = {};  // those that fit (file_replacement.h)
+    std::string_view endings = {};  // those that fit (platform/output_file.h)
     bool is_run = false;
     bool is_forced = false;
   };
   template <class Writer>
   Result<void> write(const Output& output, const script::TextPlace& from, script::Outcome& outcome,
                      Writer writer);
-  template <class Writer>
-  Result<void> check_replaceable(const Output& output, const std::string& path, Writer writer);
+  Result<platform::OutputFile> file_for(const Output& output, const std::string& path) const;
   Result<sim::SharedFunction> function_of(const script::SavedRun& run);
-  Result<void> save_branch(const std::string& file) const;
+  Result<void> save_branch(const platform::OutputFile& file) const;
   // How much of a saved run is restored.
   enum class Restores : std::uint8_t { Everything, BranchOnly };
   // A script in the file runs with `of_script`.

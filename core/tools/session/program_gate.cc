@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
 #include "sim/external_node/go_raft.h"
@@ -49,10 +50,9 @@ std::string function_program(const std::string& path, const std::string& source)
 void remember_own_program(const std::string& program) {
   const std::string file = own_programs_file();
   if (file.empty() || program.empty() || is_own_program(program)) return;
-  (void)platform::make_folder(platform::folder_of(file));
-  (void)platform::write_file(file,
-                             platform::read_file(file).value_or("") + own_programs_line(program),
-                             {.is_private = true, .is_synced = false});
+  (void)platform::write_own_file(
+      file, platform::read_file(file).value_or("") + own_programs_line(program),
+      {.is_private = true, .is_synced = false});
 }
 
 ProgramGate::ProgramGate() {

@@ -14,6 +14,17 @@ bool is_load(const std::string& line) {
   return line.starts_with("load n");
 }
 
+// Returns the name under which the disk now is in the folder `where`: `name`, or else that with a number.
+Result<std::string> place_disk(const disk::Disk& disk, const std::string& where,
+                               const std::string& name) {
+  std::string unused = name;
+  for (int number = 2; !platform::names_in(where + unused).empty(); ++number) {
+    if (platform::holds_disk(where + unused, disk)) return unused;
+    unused = text("{}.{}", name, number);
+  }
+  return platform::write_data_dir(disk, where + unused).transform([&] { return unused; });
+}
+
 }  // namespace
 
 std::vector<sim::Install> installs_of(const sim::Timeline& timeline) {
@@ -28,7 +39,7 @@ std::vector<sim::Install> installs_of(const sim::Timeline& timeline) {
 }
 
 Result<void> write_with_disks(const sim::Timeline& timeline, std::vector<std::string> lines,
-                              const std::string& file) {
+                              const platform::OutputFile& file) {
   std::string heading;
   for (; lines.front().starts_with('#'); lines.erase(lines.begin()))
     heading += lines.front() + "\n";
@@ -38,20 +49,17 @@ Result<void> write_with_disks(const sim::Timeline& timeline, std::vector<std::st
   // `snapshot restore` makes its disks again when the script is played.
   std::erase_if(installs, [](const sim::Install& one) { return one.is_restored; });
   // For "some/where/my.crank", the disks go in "my.disks" in the same folder.
-  const std::string where = platform::folder_of(file);
-  const std::string name = file.substr(where.size());
+  const std::string where = platform::folder_of(file.path());
+  const std::string name = file.path().substr(where.size());
   const std::string disks = name.substr(0, name.rfind('.')) + ".disks";
   std::vector<std::string> folders;
   for (std::size_t i = 0; i < installs.size(); ++i) {
     const bool is_first = i < timeline.config().members;
-    folders.push_back(
+    const auto folder = place_disk(
+        installs[i].archive.disk(), where,
         text("{}/n{}{}", disks, installs[i].member, is_first ? std::string() : text("-{}", i + 1)));
-    const std::string folder = where + folders.back();
-    const disk::Disk& disk = installs[i].archive.disk();
-    const auto done = platform::folder_exists(folder + "/member")
-                          ? platform::replace_data_dir(disk, folder)
-                          : platform::write_data_dir(disk, folder);
-    if (!done) return done;
+    if (!folder) return fail(folder.error());
+    folders.push_back(*folder);
   }
   // Members that were opened together are opened together again.
   std::size_t opened = 0;
@@ -69,7 +77,7 @@ Result<void> write_with_disks(const sim::Timeline& timeline, std::vector<std::st
     out += "\n";
     if (is_another) ++next;
   }
-  return platform::write_file(file, out, {.is_private = !installs.empty()});
+  return file.write(out, {.is_private = !installs.empty()});
 }
 
 }  // namespace orrery::course

@@ -247,6 +247,12 @@ std::string describe_run(const script::SavedRun& run, const sim::Timeline& timel
   return out + headline("What was typed") + "<pre>" + html_text(script) + "</pre>\n";
 }
 
+std::string page_text(const SharedRun& shared, const script::SavedRun& run) {
+  const sim::Timeline& timeline = shared.timeline();
+  return shared.texts().narration + describe_run(run, timeline, 2, why_section(timeline)) +
+         std::string(kGoOn);
+}
+
 // "12 keys with their values, /a/b among them, and 2 users"
 std::string in_store(const sim::World& world) {
   const rpc::RangeRequest all{.key = Blob("\0"sv), .range_end = Blob("\0"sv), .limit = 1};
@@ -288,29 +294,26 @@ std::string whole_page(const std::string& title, const std::string& body,
       html_text(title), kPageStyle, more_style, body);
 }
 
-std::string run_html(const sim::Timeline& timeline, int level) {
-  return describe_run(script::record(timeline), timeline, level);
+std::string run_html(const SharedRun& shared, int level) {
+  return describe_run(shared.saved(), shared.timeline(), level);
 }
 
-std::string shared_page(const std::string& title, const sim::Timeline& timeline,
-                        const std::string& narration, const SharedMarks& marks) {
-  const script::SavedRun run = script::record(timeline);
-  return whole_page(title, narration + describe_run(run, timeline, 2, why_section(timeline)) +
-                               std::string(kGoOn) + embed_marked_run(run, marks));
+std::string shared_page(const SharedRun& shared) {
+  const script::SavedRun run = shared.saved();
+  return whole_page(shared.texts().title,
+                    page_text(shared, run) + script::embed_run(script::to_text(run)));
 }
 
-Result<std::string> living_page(std::string_view shell, const std::string& title,
-                                const sim::Timeline& timeline, std::size_t at,
-                                const std::string& narration, const SharedMarks& marks) {
-  const script::SavedRun run = script::record(timeline);
-  const std::string shared =
-      text("<section id=\"shared\"{}>\n<h1>{}</h1>\n{}</section>\n", opening_attributes(at, marks),
-           html_text(title),
-           narration + describe_run(run, timeline, 2, why_section(timeline)) + std::string(kGoOn));
+Result<std::string> living_page(std::string_view shell, const SharedRun& shared, std::size_t at) {
+  const script::SavedRun run = shared.saved();
+  const std::string& title = shared.texts().title;
+  const std::string section =
+      text("<section id=\"shared\"{}>\n<h1>{}</h1>\n{}</section>\n",
+           opening_attributes(at, shared.marks()), html_text(title), page_text(shared, run));
   std::string page(shell);
   const bool is_shell =
       replace_once(page, "<title>A cluster</title>", text("<title>{}</title>", html_text(title))) &&
-      replace_once(page, "<!-- shared -->", shared + embed_marked_run(run, marks));
+      replace_once(page, "<!-- shared -->", section + script::embed_run(script::to_text(run)));
   if (!is_shell) {
     return fail(Errc::InvalidArgument,
                 "this HTML file is not Orrery's web app, so a run cannot be embedded in it; run "

@@ -10,25 +10,23 @@
 
 #include "base/result.h"
 #include "session/shared_marks.h"
+#include "session/shared_run.h"
 #include "sim/timeline.h"
 
 namespace orrery::course {
 
-// A text-only page of the run, up to the timeline's cursor. `narration` is HTML (script_narration.h).
-std::string shared_page(const std::string& title, const sim::Timeline& timeline,
-                        const std::string& narration = {}, const SharedMarks& marks = {});
+// A text-only page of the run, up to its cursor.
+std::string shared_page(const SharedRun& shared);
 
 // The body for one run, for a page that shows several. `level` is the heading level, with 2 for <h2>.
-std::string run_html(const sim::Timeline& timeline, int level);
+std::string run_html(const SharedRun& shared, int level);
 // Wraps an HTML body in a full page. `more_style` is appended to the default CSS.
 std::string whole_page(const std::string& title, const std::string& body,
                        std::string_view more_style = {});
 
 // An interactive page that opens at step `at`. `shell` is the built web app (gui/browser). Errors: `shell` is not
 // valid.
-Result<std::string> living_page(std::string_view shell, const std::string& title,
-                                const sim::Timeline& timeline, std::size_t at,
-                                const std::string& narration = {}, const SharedMarks& marks = {});
+Result<std::string> living_page(std::string_view shell, const SharedRun& shared, std::size_t at);
 
 // The step to show first: the one that violated an invariant, else the one with a remark, else the last.
 std::size_t moment_that_matters(const sim::Timeline& timeline);

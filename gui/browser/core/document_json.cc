@@ -6,14 +6,13 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "gui/browser/core/marks_json.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/session/example_cluster.h"
 #include "gui/session/figure/story.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/violation_script.h"
 #include "script/language/text/scanner.h"
-#include "script/runs/hidden_passwords.h"
-#include "script/runs/run_file.h"
 
 namespace orrery::browser {
 namespace {
@@ -38,15 +37,13 @@ Json draft_document(PageSession& session, const Json& question) {
       {"text", session.files().draft(id, std::numeric_limits<std::size_t>::max()).value_or("")}};
 }
 
-// Others may get the page's address, so a run with typed passwords goes there as a copy without them. The answer has no
-// text if the run has none, and an empty one if they cannot be replaced.
-Json run_without_passwords(PageSession& session, const Json& /*question*/) {
-  if (!script::has_plaintext_passwords(session.timeline())) return Json::object();
-  const auto saved =
-      script::with_hidden_passwords(session.timeline()).and_then([](const sim::Timeline& run) {
-        return script::record_all(run, {});
-      });
-  return {{"text", saved ? script::to_text(*saved) : ""}};
+// The run for a link or a broadcast.
+Json shared_document(PageSession& session, const Json& question) {
+  const auto run = session.files().share(shared_data_of(question));
+  if (!run) return text_or_error(fail(run.error()));
+  Json out = text_or_error(run->saved_text());
+  out.update(sharing_json({&*run, 1}));
+  return out;
 }
 
 Json script_document(PageSession& session, const Json& question) {
@@ -54,7 +51,9 @@ Json script_document(PageSession& session, const Json& question) {
   if (violation == 0) {
     const std::string file = "saved-script.crank";
     return text_or_error(
-        session.files().write_script(file).transform([&] { return page_files()[file]; }));
+        platform::OutputFile::derived(file)
+            .and_then([&](const auto& output) { return session.files().write_script(output); })
+            .transform([&] { return page_files()[file]; }));
   }
   Result<std::string> made;
   session.work("Writing the script.", [&](const ProgressCallback& progress) {
@@ -110,7 +109,7 @@ Result<void> open_bug(PageSession& session, const std::string& path) {
 constexpr std::array kDocumentFacts{
     FactRow{"save", save_document},          FactRow{"draft", draft_document},
     FactRow{"script", script_document},      FactRow{"branches", branch_list},
-    FactRow{"run_summaries", run_summaries}, FactRow{"without_passwords", run_without_passwords}};
+    FactRow{"run_summaries", run_summaries}, FactRow{"share", shared_document}};
 
 }  // namespace
 

@@ -12,8 +12,9 @@
 #include "gui/session/mark_keeper.h"
 #include "gui/session/panel_action.h"
 #include "gui/session/presenter.h"
-#include "script/runs/hidden_passwords.h"
 #include "script/runs/run_file.h"
+#include "script/runs/run_in_html.h"
+#include "session/shared_marks.h"
 
 namespace orrery::browser {
 namespace {
@@ -48,21 +49,12 @@ Json mark_menu(PageSession& session, const Json& question) {
 }
 
 // The part that turns the web app's single file into a shared page.
-Result<Json> marked_page_section(const PageSession& session, const std::string& title) {
-  const course::FileSession run = gui::on_marked_branch(session.session());
-  const script::Interpreter& marked = run.interpreter();
-  if (course::has_outside_data(marked.timeline())) {
-    return fail(Errc::Unsupported,
-                "This run has a real cluster's data. Save it, and use `orrery share`, which "
-                "replaces that data with pseudonyms.");
-  }
-  const auto hidden = script::with_hidden_passwords(marked.timeline());
-  if (!hidden) return fail(hidden.error());
-  const course::SharedMarks marks = course::marks_on_branch(marked.timeline(), marked.marks());
-  return Json{{"section",
-               text("<section id=\"shared\"{}>\n<h1>{}</h1></section>\n{}",
-                    course::opening_attributes(course::first_marked_step(marks), marks),
-                    html_text(title), course::embed_marked_run(script::record(*hidden), marks))}};
+Json marked_page_section(const course::SharedRun& run) {
+  const course::SharedMarks marks = run.marks();
+  return {{"section",
+           text("<section id=\"shared\"{}>\n<h1>{}</h1></section>\n{}",
+                course::opening_attributes(course::first_marked_step(marks), marks),
+                html_text(run.texts().title), script::embed_run(script::to_text(run.saved())))}};
 }
 
 Json exported_files_json(const std::vector<gui::ExportedFile>& files) {
@@ -80,22 +72,26 @@ Json exported_pictures_json(const std::vector<gui::ExportedSlide>& slides) {
 
 Json export_marks(PageSession& session, const Json& question) {
   const auto form = question.at("form").get<std::string>();
-  const auto title = question.value("title", std::string());
+  const auto branches = session.files().share_marks(form, shared_data_of(question));
+  if (!branches) return {{"error", branches.error().detail}};
   Result<Json> out;
   session.work("Drawing the marks.", [&](const ProgressCallback& progress) {
     const BrowserTextMeasurer measurer(100);
     if (form == "page") {
-      out = marked_page_section(session, title);
+      out = marked_page_section(branches->front());
     } else if (form == "png") {
-      out = gui::export_slides(session.session(), measurer.metrics(), progress)
+      out = gui::export_slides(*branches, measurer.metrics(), progress)
                 .transform(exported_pictures_json);
     } else if (form == "report") {
-      out = gui::export_report(session.session(), title, progress).transform(exported_files_json);
+      out = gui::export_report(branches->front(), progress).transform(exported_files_json);
     } else {
-      out = gui::export_svg(session.session(), progress).transform(exported_files_json);
+      out = gui::export_svg(*branches, progress).transform(exported_files_json);
     }
   });
-  return out ? *out : Json{{"error", out.error().detail}};
+  if (!out) return {{"error", out.error().detail}};
+  out->update(sharing_json(*branches));
+  (*out)["title"] = branches->front().texts().title;
+  return *out;
 }
 
 constexpr std::array kMarkFacts{FactRow{"mark_action", mark_action}, FactRow{"mark", mark_texts},
@@ -103,6 +99,16 @@ constexpr std::array kMarkFacts{FactRow{"mark_action", mark_action}, FactRow{"ma
                                 FactRow{"export_marks", export_marks}};
 
 }  // namespace
+
+course::SharedData shared_data_of(const Json& question) {
+  return question.value("real_data", false) ? course::SharedData::All
+                                            : course::SharedData::Simulated;
+}
+
+Json sharing_json(std::span<const course::SharedRun> branches) {
+  return {{"notice", gui::sharing_notice(branches)},
+          {"pseudonyms", std::ranges::any_of(branches, &course::SharedRun::has_pseudonyms)}};
+}
 
 std::span<const FactRow> mark_facts() {
   return kMarkFacts;

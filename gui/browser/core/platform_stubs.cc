@@ -10,6 +10,8 @@
 #include "platform/data_dir.h"
 #include "platform/destination.h"
 #include "platform/files.h"
+#include "platform/output_file.h"
+#include "platform/own_files.h"
 #include "platform/real_path.h"
 #include "platform/sandbox/free_memory.h"
 #include "platform/temp_directory.h"
@@ -51,8 +53,32 @@ Result<std::string> read_unpacked(const std::string& path, std::uint64_t max_byt
   return read_file(path, max_bytes);
 }
 
-Result<void> write_file(const std::string& path, std::string_view bytes,
-                        const FileWriteOptions& /*how*/) {
+// The page's files are copies in its memory, so the replacement rule allows every write.
+Result<OutputFile> OutputFile::named(const std::string& path, std::string_view /*endings*/,
+                                     const Consent& /*consent*/,
+                                     const std::vector<std::string>& /*inputs*/) {
+  return OutputFile(path, true);
+}
+
+Result<OutputFile> OutputFile::derived(const std::string& path, const Consent& /*consent*/,
+                                       const std::vector<std::string>& /*inputs*/) {
+  return OutputFile(path, true);
+}
+
+Result<void> OutputFile::write(std::string_view bytes, const FileWriteOptions& how) const {
+  return write_own_file(path_, bytes, how);
+}
+
+Result<OutputFolder> OutputFolder::named(const std::string& path, const Consent& consent) {
+  return OutputFolder(path, consent);
+}
+
+Result<void> OutputFolder::make() const {
+  return {};
+}
+
+Result<void> write_own_file(const std::string& path, std::string_view bytes,
+                            const FileWriteOptions& /*how*/) {
   browser::page_files()[path] = bytes;
   return {};
 }
@@ -62,7 +88,6 @@ Result<void> with_lock_on(const std::string& /*path*/,
   return update();
 }
 
-// The page's files are copies in its memory, so a write destroys nothing.
 bool holds_data(const std::string& /*path*/) {
   return false;
 }
@@ -98,8 +123,8 @@ Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder) {
   return {};
 }
 
-Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder) {
-  return write_data_dir(disk, folder);
+bool holds_disk(const std::string& /*folder*/, const disk::Disk& /*disk*/) {
+  return false;
 }
 
 Result<disk::Disk> read_dir(const std::string& folder, DataDirStorage /*kept*/,
@@ -130,10 +155,6 @@ std::string keys_folder() {
 }
 
 std::string share_folder() {
-  return {};
-}
-
-Result<void> make_folder(const std::string& /*path*/) {
   return {};
 }
 

@@ -341,6 +341,7 @@ std::string refusal(std::string_view why) {
 std::string answer(const Json& question) {
   const auto name = question.value("ask", std::string());
   if (name == "picture") return picture_answer(session(), question);
+  if (name == "shared_picture") return shared_picture_answer(session(), question);
   if (name == "figure") return figure_answer(question);
   if (name == "source") return json_text(source_answer(question));
   if (name == "combine") return json_text(combined_records(question));

@@ -9,6 +9,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "gui/browser/core/browser_text_measurer.h"
+#include "gui/browser/core/marks_json.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/canvas.h"
@@ -154,6 +155,23 @@ std::string picture_answer(PageSession& session, const Json& question) {
   const bool moves = std::ranges::count(gui::kAnimatedViews, name) > 0 &&
                      take_next(name, *picture, session.stand());
   return json_of(*picture, moves);
+}
+
+std::string shared_picture_answer(PageSession& session, const Json& question) {
+  const auto run = session.files().share(shared_data_of(question));
+  if (!run) return json_text(Json{{"error", run.error().detail}});
+  Json out = {{"notice", run->has_pseudonyms() ? course::kPseudonymNotice : ""},
+              {"pseudonyms", run->has_pseudonyms()}};
+  if (!run->has_replacements()) return json_text(out);
+  PageSession copy;
+  copy.files().open_shared(*run);
+  while (copy.scenario_panels().has_work()) copy.scenario_panels().advance();
+  const BrowserTextMeasurer measurer(std::clamp(question.value("percent", 100), 50, 400));
+  const auto name = question.at("view").get<std::string>();
+  const auto picture = draw_view(copy, name, scene_of(copy, question, measurer));
+  if (!picture) return json_text(Json{{"error", text("the view {} cannot be saved", name)}});
+  out["picture"] = parse_json(json_of(*picture));
+  return json_text(out);
 }
 
 std::string moment_answer(const Json& question) {

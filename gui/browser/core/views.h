@@ -15,6 +15,10 @@ namespace orrery::browser {
 // the name of the "large" view, and the "large_width" and "large_height" of its place.
 std::string picture_answer(PageSession& session, const nlohmann::json& question);
 
+// Takes the same question, and draws the view for others. The answer has a "picture" only if that must differ from the
+// one on the screen.
+std::string shared_picture_answer(PageSession& session, const nlohmann::json& question);
+
 // Returns the animation frame at "share" between the last two remembered pictures of "view", by default the latest.
 // With "rings", returns the last picture with its changes circled. "items": false leaves out what only input needs.
 std::string moment_answer(const nlohmann::json& question);

@@ -19,6 +19,7 @@
 /// <reference path="./mark_exports.js" />
 /// <reference path="./marks.js" />
 /// <reference path="./missing_font.js" />
+/// <reference path="./sharing.js" />
 /// <reference path="./panel_host.js" />
 /// <reference path="./picture_panel.js" />
 /// <reference path="./program_sheet.js" />

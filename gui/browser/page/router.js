@@ -1,11 +1,13 @@
 // Connects the page to the browser's history. Going to the start page, a lab or a cluster adds an entry; whatever happens
 // there updates that entry. address.js has the format of the URL.
 /// <reference path="./globals.d.ts" />
-/* global Address, at, Kept, make, openSheet */
+/* global Address, at, Kept, make, openSheet, Sharing */
 /* exported Router */
 'use strict';
 
 const kAddressDelayMillis = 300;
+// The address holds a copy of the run, and each new copy replays it.
+const kLongestAddressedRun = 20_000; // steps
 const kLongestLinkedQuery = 80; // characters
 
 class Router {
@@ -66,9 +68,10 @@ class Router {
     const state = guide.lab ? { lab: guide.name, part: guide.lab.part + 1, view } : { step: run.stand.step, view, run: await documents.textOf(id) };
     // A fault that is only previewed stays out of the address.
     if (state.run === null) return;
-    /** @type {{text?: string}} */
-    const cleaned = state.run ? await run.core.ask('without_passwords') : {};
-    const fragment = await Address.encode({ ...state, run: cleaned.text ?? state.run });
+    // Others may get the address, so its run is prepared for them.
+    /** @type {{text: string} | null} */
+    const shared = state.run && run.stand.step <= kLongestAddressedRun ? await run.core.ask('share').catch(() => null) : null;
+    const fragment = await Address.encode({ ...state, run: state.run && (shared?.text ?? '') });
     // The key lets Back and reload return to the run itself, and not to a copy from the link.
     if (entry === this.entry) history.replaceState({ key: documents.drafts.keyOfRun(id), name, origin: this.origins.get(id) }, '', fragment);
   }
@@ -144,12 +147,24 @@ class Router {
     await page.host.refresh();
   }
 
+  /** A link has the run on the screen, even with a fault that is only previewed. */
   async showLink() {
+    const { run, guide, host } = this.page;
     await this.update();
-    if (new URLSearchParams(location.hash.slice(1)).has('kept')) {
-      return openSheet('Share a link', make('p', {}, 'This run is too large for a link. Use "Save the run" and send the file.'));
-    }
-    const link = make('input', { id: 'link', readOnly: true, value: location.href, 'aria-label': 'Link' });
+    if (guide.lab) return openSheet('Share a link', ...Router.linkRows(location.href, 'The link opens this part of the lab. It does not include your answers.'));
+    /** @type {(answer: {text: string}) => Promise<Node[]>} */
+    const deliver = async ({ text }) => {
+      const fragment = await Address.encode({ step: run.stand.step, view: host.layout?.name, run: text });
+      if (new URLSearchParams(fragment.slice(1)).has('kept')) throw new Error('This run is too large for a link. Use "Save the run" and send the file.');
+      return Router.linkRows(new URL(fragment, location.href).href,
+        'The link contains the current branch with its keys, values and marks, the current step, and the breakpoints and pinned values.');
+    };
+    return new Sharing(run, 'Share a link', 'share', {}).send(deliver);
+  }
+
+  /** @type {(address: string, holds: string) => Node[]} */
+  static linkRows(address, holds) {
+    const link = make('input', { id: 'link', readOnly: true, value: address, 'aria-label': 'Link' });
     const copy = make('button', { type: 'button', className: 'first' }, 'Copy');
     copy.onclick = async () => {
       link.select();
@@ -157,9 +172,6 @@ class Router {
       const isCopied = await navigator.clipboard?.writeText(link.value).then(() => true, () => false);
       copy.textContent = isCopied ? 'Copied' : 'Press Ctrl+C';
     };
-    const holds = this.page.guide.lab ? 'The link opens this part of the lab. It does not include your answers.'
-      : 'The link contains the run with its keys and values, all branches and marks, the current step, and the breakpoints and pinned values.';
-    return openSheet('Share a link', make('p', {}, holds), make('div', { className: 'row' }, link, copy),
-      make('p', {}, 'A page in one file needs Orrery installed: save the run, then run ', make('code', {}, 'orrery share FILE'), '.'));
+    return [make('p', {}, holds), make('div', { className: 'row' }, link, copy)];
   }
 }

@@ -1,6 +1,6 @@
 // The menus, the buttons for requests and faults, and the layout switcher. crank.js has the buttons that step.
 /// <reference path="./globals.d.ts" />
-/* global at, Files, FormDialog, make, PicturePanel, showHelp */
+/* global at, Files, FormDialog, make, PicturePanel, Sharing, showHelp */
 /* exported Toolbar */
 'use strict';
 
@@ -65,9 +65,17 @@ class Toolbar {
   }
 
   pictureRows() {
-    const { host, run, painter } = this.page;
-    return host.optional.flatMap((panel) => (panel instanceof PicturePanel && panel.isVisible
-      ? [menuRow('', panel.title, () => Files.savePicture(`${panel.name}-${run.stand.step}.png`, painter, panel.picture))] : []));
+    return this.page.host.optional.flatMap((panel) => (panel instanceof PicturePanel && panel.isVisible
+      ? [menuRow('', panel.title, () => this.savePicture(panel))] : []));
+  }
+
+  /** @param {PicturePanel} panel */
+  savePicture({ name, body, picture: shown }) {
+    const { run, painter } = this.page;
+    const question = { view: name, width: body.clientWidth, height: body.clientHeight, percent: painter.percent, pinned: run.pinned, at_rest: true };
+    /** @type {(answer: {picture?: Picture}) => Promise<void>} */
+    const deliver = async ({ picture }) => Files.savePicture(`${name}-${run.stand.step}.png`, painter, picture ?? shown);
+    return new Sharing(run, 'Save a picture', 'shared_picture', question).send(deliver);
   }
 
   layoutRows() {

@@ -18,6 +18,7 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/user_directories.h"
 
 namespace orrery::gui {
@@ -90,10 +91,13 @@ QString CodeCard::file() {
   const QString lab = lab_.section(u'/', -1);
   const QString folder = home.isEmpty() ? QString() : home + u"/orrery/code/"_s + lab;
   const QString file = folder + u'/' + name_;
-  const bool is_there =
-      !folder.isEmpty() &&
-      (QFile::exists(file) ||
-       (QDir().mkpath(folder) && QFile::copy(lab_ + u"/hand-out/"_s + name_, file)));
+  const auto copy_starter = [&](const std::string& code) {
+    return platform::write_own_file(file.toStdString(), code);
+  };
+  const bool is_there = !folder.isEmpty() &&
+                        (QFile::exists(file) ||
+                         platform::read_file(QString(lab_ + u"/hand-out/"_s + name_).toStdString())
+                             .and_then(copy_starter));
   if (!is_there) {
     state_->setText(phrase("Your file can't be saved: HOME is not a writable directory."));
     return {};

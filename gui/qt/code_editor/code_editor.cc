@@ -8,9 +8,9 @@
 #include <QTextBrowser>
 #include <QVBoxLayout>
 
+#include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "platform/files.h"
 
 namespace orrery::gui {
 
@@ -78,8 +78,7 @@ void CodeEditor::showEvent(QShowEvent* event) {
 }
 
 bool CodeEditor::save() {
-  const auto written =
-      platform::write_file(file_.toStdString(), text_->toPlainText().toStdString());
+  const auto written = write_chosen(file_, text_->toPlainText().toStdString());
   state_->setText(written ? phrase("Saved: %1").arg(file_) : q(written.error().detail));
   return written.has_value();
 }

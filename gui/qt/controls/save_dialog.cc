@@ -17,4 +17,13 @@ void ask_where_to_save(QWidget* parent, const SaveRequest& request,
   dialog->open();
 }
 
+Result<platform::OutputFile> chosen_output(const QString& file) {
+  return platform::OutputFile::named(file.toStdString(), "", {.is_given = true});
+}
+
+Result<void> write_chosen(const QString& file, std::string_view bytes,
+                          const platform::FileWriteOptions& how) {
+  return chosen_output(file).and_then([&](const auto& output) { return output.write(bytes, how); });
+}
+
 }  // namespace orrery::gui

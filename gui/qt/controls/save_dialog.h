@@ -7,6 +7,8 @@
 #include <QString>
 #include <QWidget>
 
+#include "platform/output_file.h"
+
 namespace orrery::gui {
 
 struct SaveRequest {
@@ -17,5 +19,9 @@ struct SaveRequest {
 
 void ask_where_to_save(QWidget* parent, const SaveRequest& request,
                        const std::function<void(const QString&)>& save);
+// Applies the replacement rule to a name from that dialog, which has already asked before it replaces a file.
+Result<platform::OutputFile> chosen_output(const QString& file);
+Result<void> write_chosen(const QString& file, std::string_view bytes,
+                          const platform::FileWriteOptions& how = {});
 
 }  // namespace orrery::gui

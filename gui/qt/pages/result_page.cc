@@ -236,7 +236,7 @@ void ResultPage::show_next() {
 
 bool ResultPage::save_to(const QString& file) {
   const QString page = result_as_page(session_->lab(), grade_);
-  const auto written = platform::write_file(file.toStdString(), page.toStdString());
+  const auto written = write_chosen(file, page.toStdString());
   note_->setText(written ? phrase("The results were saved in %1.").arg(file)
                          : q(written.error().detail));
   return written.has_value();

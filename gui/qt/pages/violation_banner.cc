@@ -8,7 +8,6 @@
 #include "gui/scene/queries/program_lights.h"
 #include "gui/session/explainer.h"
 #include "gui/session/violation_script.h"
-#include "platform/files.h"
 
 namespace orrery::gui {
 
@@ -113,8 +112,7 @@ bool ViolationBanner::save(const QString& file) {
                    script =
                        violation_script(session_->timeline(), since_, false, progress_callback);
                  });
-  const Result<void> written =
-      script ? platform::write_file(file.toStdString(), script->text) : fail(script.error());
+  const Result<void> written = script ? write_chosen(file, script->text) : fail(script.error());
   witness_->setText(written ? phrase("The %1 steps that violate the invariant were saved in %2.")
                                   .arg(q(script->steps), file)
                             : q(written.error().detail));

@@ -33,7 +33,10 @@ bool is_running(const QString& process) {
 }  // namespace
 
 Autosave::Autosave(Session* session, QString folder, QObject* parent)
-    : QObject(parent), session_(session), folder_(std::move(folder)) {
+    : QObject(parent),
+      session_(session),
+      folder_(std::move(folder)),
+      owned_(QFile::encodeName(folder_).toStdString()) {
   timer_.setSingleShot(true);
   connect(&timer_, &QTimer::timeout, this, &Autosave::follow);
   connect(session, &Session::history_changed, this, [this] { is_record_due_ = true; });
@@ -58,7 +61,7 @@ QStringList Autosave::left_behind() const {
 }
 
 void Autosave::discard(const QString& file) {
-  QFile::remove(file);
+  (void)platform::remove_own(QFile::encodeName(file).toStdString());
 }
 
 void Autosave::end() {
@@ -112,10 +115,10 @@ bool Autosave::write_now() {
 
 // A crash during the write leaves the previous file intact. The text is empty if the run is too large.
 bool Autosave::write(RunId run, const std::string& text) {
-  if (text.empty() || !QDir().mkpath(folder_)) return false;
+  if (text.empty()) return false;
   written_.insert(run);
-  return platform::write_file(QFile::encodeName(file_of(run)).toStdString(), text,
-                              {.is_private = true, .is_synced = false})
+  return platform::write_own_file(QFile::encodeName(file_of(run)).toStdString(), text,
+                                  {.is_private = true, .is_synced = false})
       .has_value();
 }
 

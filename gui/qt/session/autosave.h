@@ -10,6 +10,7 @@
 #include <QTimer>
 
 #include "gui/qt/session/session.h"
+#include "platform/own_files.h"
 
 namespace orrery::gui {
 
@@ -34,6 +35,7 @@ class Autosave : public QObject {
 
   Session* session_;
   QString folder_;
+  platform::OwnedFolder owned_;
   QTimer timer_;
   std::set<RunId> written_;  // the runs that have a file
   std::set<RunId> due_;      // the runs that changed since then

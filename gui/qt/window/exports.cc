@@ -11,16 +11,15 @@
 #include <QFileInfo>
 #include <QPainter>
 
-#include "anonymize/shareable_run.h"
 #include "base/text.h"
 #include "gui/qt/controls/save_dialog.h"
+#include "gui/qt/paint/image_file.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/panels/console_panel.h"
+#include "gui/qt/window/main_window.h"
 #include "gui/session/figure/slide_export.h"
-#include "platform/files.h"
-#include "script/runs/hidden_passwords.h"
-#include "script/runs/run_file.h"
+#include "gui/session/scenario_panels.h"
 #include "session/file_session.h"
 #include "session/shared_page.h"
 #include "session/web_app_file.h"
@@ -58,46 +57,33 @@ Print print_of(const Picture& picture, const Theme& theme) {
   return {pixels, drawing.svg()};
 }
 
-Error refusal_to_share(const Error& error) {
-  return {error.code,
-          text("This run cannot be anonymized: {}. To publish its data as it is, save it "
-               "and use `orrery share --real-data`.",
-               error.detail)};
+// What the window shows of the run, without the menus, the toolbar and the console. A history is captured whole,
+// including what is scrolled away.
+Print print_of(QMainWindow& window, PageStack& pages, const Theme& theme) {
+  if (pages.view() == WindowView::History) return print_of(pages.history().whole(), theme);
+  const QWidget* shown = pages.content();
+  const bool has_console = pages.shows_shell() && pages.shell().console()->isVisible();
+  return print_of(*window.centralWidget(), *shown,
+                  has_console ? pages.shell().console()->y() : shown->height());
 }
 
-// A run with nothing to hide is shared whole. Of another, only the current branch is, as in a page.
-Result<std::string> text_to_share(Session& session) {
-  const sim::Timeline& run = session.timeline();
-  if (!course::has_outside_data(run) && !script::has_plaintext_passwords(run))
-    return session.files().saved_text();
-  const auto shared = anonymize::shareable(run, anonymize::SharedData::Simulated);
-  if (!shared) return fail(refusal_to_share(shared.error()));
-  return script::to_text(script::record(shared->timeline));
-}
-
-struct WebPage {
-  std::string html;
-  bool has_pseudonyms = false;
-};
-
-// The page has one whole branch, and opens at the cursor or at the first mark.
-Result<WebPage> web_page_of(const Session& session, const std::string& web_app, bool is_of_marks) {
-  sim::Timeline run = is_of_marks ? on_marked_branch(session.session()).interpreter().timeline()
-                                  : session.timeline();
-  course::SharedMarks marks = course::marks_on_branch(run, session.interpreter().marks());
-  const std::size_t at = is_of_marks ? course::first_marked_step(marks) : session.position();
-  if (const auto gone = run.jump(branch_of(run).length()); !gone) return fail(gone.error());
-  const auto shared = anonymize::shareable(run, anonymize::SharedData::Simulated);
-  if (!shared) return fail(refusal_to_share(shared.error()));
-  const std::string title = shared->title_from(session.switcher().current_run().name);
-  if (shared->pseudonyms) marks = course::without_words(marks);
-  auto page = web_app.empty()
-                  ? course::shared_page(title, shared->timeline, {}, marks)
-                  : course::living_page(web_app, title, shared->timeline, at, {}, marks);
-  if (!page) return fail(page.error());
-  const auto clean = shared->check({.html = *page, .title = title, .web_app = web_app});
-  if (!clean) return fail(refusal_to_share(clean.error()));
-  return WebPage{.html = std::move(*page), .has_pseudonyms = shared->pseudonyms.has_value()};
+// Shows the prepared run in a window like `like`, which never appears on the screen.
+Print print_of_copy(const course::SharedRun& run, const QWidget& like, WindowView view,
+                    const Theme& theme) {
+  Session copy;
+  copy.files().open_shared(run);
+  copy.advance_checks(SIZE_MAX);
+  while (copy.scenario_panels().has_work()) copy.scenario_panels().advance();
+  MainWindow window(&copy, theme);
+  window.setAttribute(Qt::WA_DontShowOnScreen);
+  window.resize(like.size());
+  window.suit_screen(like.size());
+  window.show_view(view);
+  window.show();
+  // Each round of layouts and repaints posts the next.
+  for (int round = 0; round < 6; ++round)
+    QCoreApplication::processEvents(QEventLoop::ExcludeUserInputEvents);
+  return print_of(window, window.pages(), window.appearance().theme());
 }
 
 }  // namespace
@@ -105,7 +91,8 @@ Result<WebPage> web_page_of(const Session& session, const std::string& web_app, 
 void Exports::save_script() {
   const auto save = [this](const QString& file) {
     if (session_->is_busy()) return;
-    const Result<void> done = session_->files().write_script(file.toStdString());
+    const Result<void> done = chosen_output(file).and_then(
+        [this](const auto& output) { return session_->files().write_script(output); });
     if (done || done.error().code == Errc::Budget) return;
     notices_->complain(done.error());
   };
@@ -113,47 +100,62 @@ void Exports::save_script() {
                     save);
 }
 
-// Captures what the window shows of the run, without the menus, the toolbar and the console. A history is captured
-// whole, including what is scrolled away.
-void Exports::save_picture() {
-  const QWidget* shown = pages_->content();
-  const bool has_console = pages_->shows_shell() && pages_->shell().console()->isVisible();
-  const int high = has_console ? pages_->shell().console()->y() : shown->height();
-  const Print print = pages_->view() == WindowView::History
-                          ? print_of(pages_->history().whole(), appearance_->theme())
-                          : print_of(*window_->centralWidget(), *shown, high);
-  const auto save = [this, print](const QString& file) {
-    if (file.endsWith(u".svg"_s, Qt::CaseInsensitive)) {
-      write_out(file, print.drawing.toStdString());
-      return;
-    }
-    do_elsewhere(phrase("Writing the picture."), [&]() -> Result<void> {
-      if (print.pixels.save(file)) return {};
-      return fail(Errc::Io, text("The picture could not be written to {}", file.toStdString()));
+void Exports::save_picture(course::SharedData data) {
+  const WithRealData again = [this] { save_picture(course::SharedData::All); };
+  if (pages_->view() == WindowView::Findings && data != course::SharedData::All)
+    return offer_real_data(phrase("This page shows a real cluster's keys and values."), again);
+  std::vector<course::SharedRun> shared;
+  if (pages_->shows_shell()) {
+    auto run = session_->files().share(data);
+    if (!run) return refuse_export(run.error(), data, again);
+    // Otherwise the copy would look the same, but for what the user has scrolled and arranged.
+    if (run->has_replacements()) shared.push_back(*std::move(run));
+  }
+  const Theme& theme = appearance_->theme();
+  const Print print = shared.empty()
+                          ? print_of(*window_, *pages_, theme)
+                          : print_of_copy(shared.front(), *window_, pages_->view(),
+                                          Theme(theme.mode(), appearance_->text_percent()));
+  if (!shared.empty()) apply_theme(theme);
+  const platform::FileWriteOptions how{.is_private = data == course::SharedData::All};
+  const auto save = [this, print, shared, how, again](const QString& file) {
+    const bool is_saved = do_elsewhere(phrase("Writing the picture."), [&] {
+      const auto bytes = file.endsWith(u".svg"_s, Qt::CaseInsensitive)
+                             ? print.drawing.toStdString()
+                             : image_file(print.pixels, file);
+      return bytes ? write_chosen(file, *bytes, how) : fail(bytes.error());
     });
+    if (is_saved && !shared.empty() && shared.front().has_pseudonyms())
+      offer_real_data(q(course::kPseudonymNotice), again);
   };
   ask_where_to_save(
       window_, {phrase("Save picture"), u"orrery.png"_s, phrase("Pictures (*.png *.svg)")}, save);
 }
 
-void Exports::save_page(bool is_of_marks) {
-  const auto save = [this, is_of_marks](const QString& file) {
+// The page has the whole branch, and opens at the cursor or at the first mark.
+void Exports::save_page(bool is_of_marks, course::SharedData data) {
+  const auto save = [this, is_of_marks, data](const QString& file) {
     if (session_->is_busy()) return;
+    const WithRealData again = [this, is_of_marks] {
+      save_page(is_of_marks, course::SharedData::All);
+    };
+    course::FileSession whole = session_->session();
+    (void)whole.interpreter().go_to(session_->branch().length());
+    const auto run = course::SharedRun::of(
+        whole, {.data = data, .texts = {.title = session_->switcher().current_run().name}});
+    if (!run) return refuse_export(run.error(), data, again);
     const std::string web_app = course::read_web_app();
-    const Result<WebPage> page = web_page_of(*session_, web_app, is_of_marks);
+    const std::size_t at =
+        is_of_marks ? course::first_marked_step(run->marks()) : session_->position();
+    const auto page =
+        web_app.empty() ? course::shared_page(*run) : course::living_page(web_app, *run, at);
     if (!page) return notices_->complain(page.error());
-    if (!write_out(file, page->html)) return;
+    if (!write_out(file, *page, run->write_options())) return;
     const QString kind =
         web_app.empty() ? phrase(" It shows the run as text, because the web app is not built.")
                         : QString();
-    const QString hidden =
-        page->has_pseudonyms ? phrase(
-                                   "It has pseudonyms for the real keys, values and names. `orrery "
-                                   "share --real-data` keeps them.")
-                             : QString();
-    notices_->show_notice({.message = phrase("%1 opens in any browser.%2 %3")
-                                          .arg(QFileInfo(file).fileName(), kind, hidden)
-                                          .trimmed()});
+    announce_export(phrase("%1 opens in any browser.%2").arg(QFileInfo(file).fileName(), kind),
+                    {&*run, 1}, again);
   };
   ask_where_to_save(window_,
                     {phrase("Share as a web page"), u"run.html"_s, phrase("Pages (*.html)")}, save);
@@ -169,27 +171,51 @@ void Exports::save_in(const exporter::Format& format) {
 
 void Exports::export_to(const QString& file, const exporter::Format& format) {
   if (session_->is_busy()) return;
-  if (const auto possible = exporter::check_exportable(format, session_->timeline()); !possible)
+  // A table is for working with the user's own data, so it keeps that.
+  const auto run = session_->files().share(course::SharedData::All);
+  if (!run) return refuse_export(run.error(), course::SharedData::All, {});
+  if (const auto possible = exporter::check_exportable(format, run->timeline()); !possible)
     return notices_->complain(possible.error());
   std::optional<std::string> bytes;
   session_->work(phrase("Exporting the run."), [&](const ProgressCallback& progress_callback) {
-    const sim::Timeline& run = session_->timeline();
-    bytes = format.write(script::with_hidden_passwords(run).value_or(run), progress_callback);
+    bytes = format.write(run->timeline(), progress_callback);
   });
-  if (bytes) write_out(file, *bytes);
+  if (bytes) write_out(file, *bytes, run->write_options());
 }
 
-void Exports::copy_run() {
+void Exports::copy_run(course::SharedData data) {
   if (session_->is_busy()) return;
-  const Result<std::string> saved = text_to_share(*session_);
-  if (!saved) return notices_->complain(saved.error());
-  const std::string& text = *saved;
-  QApplication::clipboard()->setText(q(text));
-  notices_->show_notice(
-      {.message =
-           phrase("The run is on the clipboard, %1 lines. Anyone who saves it as a file that "
-                  "ends in .orrery can open it.")
-               .arg(std::ranges::count(text, '\n'))});
+  const WithRealData again = [this] { copy_run(course::SharedData::All); };
+  const auto run = session_->files().share(data);
+  if (!run) return refuse_export(run.error(), data, again);
+  const Result<std::string> text = run->saved_text();
+  if (!text) return notices_->complain(text.error());
+  QApplication::clipboard()->setText(q(*text));
+  announce_export(
+      phrase("The run is on the clipboard, %1 lines. Anyone who saves it as a file that "
+             "ends in .orrery can open it.")
+          .arg(std::ranges::count(*text, '\n')),
+      {&*run, 1}, again);
+}
+
+void Exports::announce_export(const QString& done, std::span<const course::SharedRun> branches,
+                              const WithRealData& again) {
+  const QString message = QString(done + u' ' + q(sharing_notice(branches))).trimmed();
+  if (std::ranges::any_of(branches, &course::SharedRun::has_pseudonyms))
+    return offer_real_data(message, again);
+  notices_->show_notice({.message = message});
+}
+
+void Exports::offer_real_data(const QString& message, const WithRealData& again) {
+  notices_->show_notice({.message = message, .act = phrase("Use the real data"), .on_act = again});
+}
+
+void Exports::refuse_export(const Error& error, course::SharedData data,
+                            const WithRealData& again) {
+  if (error.code == Errc::Budget) return;
+  if (data == course::SharedData::All || !course::has_outside_data(session_->timeline()))
+    return notices_->complain(error);
+  offer_real_data(q(error.detail), again);
 }
 
 // Runs `act` on another thread, for work such as a slow disk write that touches no world and cannot be split up.
@@ -212,11 +238,10 @@ bool Exports::do_elsewhere(const QString& description, const std::function<Resul
   return done.has_value();
 }
 
-bool Exports::write_out(const QString& file, const std::string& bytes) {
-  const platform::FileWriteOptions how{.is_private =
-                                           course::has_outside_data(session_->timeline())};
+bool Exports::write_out(const QString& file, const std::string& bytes,
+                        const platform::FileWriteOptions& how) {
   return do_elsewhere(phrase("The file is written."),
-                      [&] { return platform::write_file(file.toStdString(), bytes, how); });
+                      [&] { return write_chosen(file, bytes, how); });
 }
 
 }  // namespace orrery::gui

@@ -1,45 +1,19 @@
 #include "gui/session/figure/slide_export.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
-#include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/picture_svg.h"
 #include "gui/session/figure/figure_run.h"
 #include "gui/session/slides.h"
-#include "script/runs/hidden_passwords.h"
-#include "script/runs/run_file.h"
-#include "script/scenario/scenario.h"
+#include "session/why_report.h"
 #include "why/markdown.h"
 
 namespace orrery::gui {
 namespace {
-
-// A simulated etcd 3.4 has passwords in its log, where a view could show them.
-Result<course::FileSession> without_passwords(const course::FileSession& run) {
-  if (!script::has_plaintext_passwords(run.interpreter().timeline())) return run;
-  const course::FileSession one = on_marked_branch(run);
-  const script::Interpreter& marked = one.interpreter();
-  auto timeline = script::with_hidden_passwords(marked.timeline());
-  if (!timeline) return fail(timeline.error());
-  course::SharedMarks marks = course::marks_on_branch(marked.timeline(), marked.marks());
-  for (script::TimelineMark& mark : marks) mark.branch = branch_of(*timeline).name;
-  course::FileSession out;
-  out.interpreter().adopt(*std::move(timeline),
-                          {.marks = marks, .breakpoints = {}, .pins = {}, .invariants = {}});
-  return out;
-}
-
-Result<std::string> script_for_report(const course::FileSession& run,
-                                      const ProgressCallback& progress) {
-  const auto hidden = without_passwords(run).transform(on_marked_branch);
-  if (!hidden) return fail(hidden.error());
-  return hidden->scenario()
-      .script_lines(hidden->interpreter(), progress)
-      .transform([](const auto& lines) { return joined(lines, "\n") + "\n"; });
-}
 
 std::string report_section(const ExportedSlide& slide, std::size_t number) {
   using explain::markdown_text;
@@ -76,20 +50,28 @@ std::vector<ExportedFile> images_of(const std::vector<ExportedSlide>& slides) {
 
 }  // namespace
 
-Result<std::vector<ExportedSlide>> export_slides(const course::FileSession& run,
+Result<std::vector<ExportedSlide>> export_slides(std::span<const course::SharedRun> branches,
                                                  const scene::Metrics& metrics,
                                                  const ProgressCallback& progress) {
-  auto hidden = without_passwords(run);
-  if (!hidden) return fail(hidden.error());
-  std::vector<script::TimelineMark> marks = hidden->interpreter().marks().all();
-  if (marks.empty()) return fail(Errc::InvalidState, "This run has no marks. Ctrl+M makes one.");
-  FigureRun player(*std::move(hidden));
+  std::vector<std::pair<script::TimelineMark, const course::SharedRun*>> placed;
+  for (const course::SharedRun& branch : branches) {
+    for (const script::TimelineMark& mark : branch.marks()) placed.emplace_back(mark, &branch);
+  }
+  if (placed.empty()) {
+    const std::string notice = sharing_notice(branches);
+    return fail(Errc::InvalidState, notice.empty() ? "This run has no marks. Ctrl+M makes one."
+                                                   : "There is no mark to export. " + notice);
+  }
+  std::ranges::stable_sort(placed, {}, [](const auto& one) { return one.first.position; });
+  std::vector<script::TimelineMark> marks;
+  marks.reserve(placed.size());
+  for (const auto& [mark, branch] : placed) marks.push_back(mark);
+  std::map<const course::SharedRun*, FigureRun> players;
   std::vector<ExportedSlide> out;
-  for (script::TimelineMark& mark : marks) {
+  for (const auto& [mark, branch] : placed) {
     if (!progress.lasts(out.size(), marks.size()))
       return fail(Errc::Budget, "the export was stopped");
-    // Only the author has seen the run as it was before an edit.
-    if (mark.lost.empty()) mark.changed.clear();
+    FigureRun& player = players.try_emplace(branch, branch->session()).first->second;
     player.go_to(mark);
     const CursorNarration headline =
         headline_of(mark.screen, player.timeline(), player.branch_summary());
@@ -105,41 +87,34 @@ Result<std::vector<ExportedSlide>> export_slides(const course::FileSession& run,
   return out;
 }
 
-Result<std::vector<ExportedFile>> export_svg(const course::FileSession& run,
+Result<std::vector<ExportedFile>> export_svg(std::span<const course::SharedRun> branches,
                                              const ProgressCallback& progress) {
-  return export_slides(run, {.measurer = &scene::svg_measurer()}, progress).transform(images_of);
+  return export_slides(branches, {.measurer = &scene::svg_measurer()}, progress)
+      .transform(images_of);
 }
 
-Result<std::vector<ExportedFile>> export_report(const course::FileSession& run,
-                                                const std::string& title,
+Result<std::vector<ExportedFile>> export_report(const course::SharedRun& run,
                                                 const ProgressCallback& progress) {
-  const auto slides = export_slides(run, {.measurer = &scene::svg_measurer()}, progress);
+  const auto slides = export_slides({&run, 1}, {.measurer = &scene::svg_measurer()}, progress);
   if (!slides) return fail(slides.error());
-  const auto script = script_for_report(run, progress);
-  if (!script) return fail(script.error());
-  std::string report = text("# {}\n\n", explain::markdown_text(title));
+  const auto ending = course::report_ending(run, progress);
+  if (!ending) return fail(ending.error());
+  std::string report = text("# {}\n\n", explain::markdown_text(run.texts().title));
   for (std::size_t i = 0; i < slides->size(); ++i) report += report_section((*slides)[i], i + 1);
-  report += "## To reproduce it\n\nSave this as `run.crank`, and open it in Orrery.\n\n" +
-            explain::fenced(script_with_escapes(*script));
+  report += "## To reproduce it\n\n" + *ending;
   std::vector<ExportedFile> out = images_of(*slides);
   out.insert(out.begin(), {"report.md", report});
   return out;
 }
 
-course::FileSession on_marked_branch(course::FileSession run) {
-  script::Interpreter& on = run.interpreter();
-  std::vector<std::string> candidates{branch_of(on.timeline()).name};
-  for (const script::TimelineMark& mark : on.marks().all()) {
-    if (std::ranges::count(candidates, mark.branch) == 0) candidates.push_back(mark.branch);
+std::string sharing_notice(std::span<const course::SharedRun> branches) {
+  std::vector<std::string> out;
+  if (std::ranges::any_of(branches, &course::SharedRun::has_pseudonyms))
+    out.emplace_back(course::kPseudonymNotice);
+  for (const course::SharedRun& one : branches) {
+    if (!one.left_out().empty()) out.push_back(one.left_out());
   }
-  const std::string best = std::ranges::max(candidates, {}, [&](const std::string& name) {
-    sim::Timeline there = on.timeline();
-    (void)there.switch_to(name);
-    return course::marks_on_branch(there, on.marks()).size();
-  });
-  const auto branch = std::ranges::find(on.timeline().branches(), best, &sim::Branch::name);
-  (void)on.go_to(best, branch->length());
-  return run;
+  return joined(out, " ");
 }
 
 }  // namespace orrery::gui

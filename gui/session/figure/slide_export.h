@@ -1,13 +1,13 @@
-// Exports a run's marks. It plays a copy of the run, as a figure does, so the user's cursor stays where it is.
+// Exports the marks of a run that has been prepared for others.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
 #include "base/progress_callback.h"
 #include "gui/scene/views/slide_view.h"
-#include "session/file_session.h"
-#include "session/shared_marks.h"
+#include "session/shared_run.h"
 
 namespace orrery::gui {
 
@@ -20,8 +20,8 @@ struct ExportedSlide {
   std::string file_stem;  // "mark-01"
 };
 
-// All marks in time order. Errors: the run has none, its passwords cannot be hidden, or the user has canceled.
-Result<std::vector<ExportedSlide>> export_slides(const course::FileSession& run,
+// The marks of all these branches in time order. Errors: there are none, or the user has canceled.
+Result<std::vector<ExportedSlide>> export_slides(std::span<const course::SharedRun> branches,
                                                  const scene::Metrics& metrics,
                                                  const ProgressCallback& progress = {});
 
@@ -31,14 +31,13 @@ struct ExportedFile {
 };
 
 // One SVG image for each mark.
-Result<std::vector<ExportedFile>> export_svg(const course::FileSession& run,
+Result<std::vector<ExportedFile>> export_svg(std::span<const course::SharedRun> branches,
                                              const ProgressCallback& progress = {});
 // report.md, with the marks' texts and the script, and the images that it shows.
-Result<std::vector<ExportedFile>> export_report(const course::FileSession& run,
-                                                const std::string& title,
+Result<std::vector<ExportedFile>> export_report(const course::SharedRun& run,
                                                 const ProgressCallback& progress = {});
 
-// A page or a script has only one branch. This is a copy of the run at the end of the one with the most marks.
-course::FileSession on_marked_branch(course::FileSession run);
+// What the user must know about an export of these branches. Empty if it has all that they see.
+std::string sharing_notice(std::span<const course::SharedRun> branches);
 
 }  // namespace orrery::gui

@@ -125,18 +125,17 @@ sim::Timeline with_data() {
 
 void expect_anonymized(const sim::Timeline& timeline) {
   Pseudonyms pseudonyms;
-  const auto other = anonymized(timeline, &pseudonyms);
+  const auto other = anonymized(timeline, pseudonyms);
   ASSERT_TRUE(other) << other.error().detail;
   expect_same_story(timeline, *other);
-  const std::string page = course::shared_page("a run", *other);
+  const std::string page = course::shared_page(
+      course::SharedRun::of(timeline, {.data = course::SharedData::None}).value());
   EXPECT_TRUE(is_in(course::shared_page("a run", timeline), kSecrets[0]))
       << "the search finds what is there";
   expect_nothing_of(kSecrets, page);
-  const auto clean = check_no_leak({.html = page, .title = "a run", .web_app = {}}, pseudonyms);
+  const auto clean = check_no_leak(script::record(*other), "a run", pseudonyms);
   EXPECT_TRUE(clean) << clean.error().detail;
-  EXPECT_FALSE(check_no_leak(
-      {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}},
-      pseudonyms));
+  EXPECT_FALSE(check_no_leak(script::record(timeline), "a run", pseudonyms));
   const auto run = script::read_run("page.html", page);
   ASSERT_TRUE(run) << run.error().detail;
   const auto again = script::replay("page.html", *run);
@@ -172,8 +171,10 @@ TEST(Anonymizer, ReplacesEscapedStringsAndOnesThatWereNeverStored) {
 TEST(Anonymizer, RefusesTheDataOfAnExternalNode) {
   const std::string cluster =
       R"(cluster 1 --program "/bin/sh -c 'while read -r a; do echo []; done'")";
-  EXPECT_TRUE(anonymized(course::played({cluster})));
-  const auto refused = anonymized(course::played({cluster, "put a fortythousand &", "run 100ms"}));
+  const course::Sharing how{.data = course::SharedData::None};
+  EXPECT_TRUE(course::SharedRun::of(course::played({cluster}), how));
+  const auto refused =
+      course::SharedRun::of(course::played({cluster, "put a fortythousand &", "run 100ms"}), how);
   ASSERT_FALSE(refused);
   EXPECT_NE(refused.error().detail.find("cluster --program"), std::string::npos);
 }
@@ -186,9 +187,7 @@ bool is_found_in(const std::string& value, const std::string& remark) {
   sim::Timeline timeline = course::played({"cluster 1", "step"});
   timeline.begin_command("# " + remark);
   EXPECT_TRUE(timeline.perform(*timeline.world().next()));
-  return !check_no_leak(
-      {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}},
-      pseudonyms);
+  return !check_no_leak(script::record(timeline), "a run", pseudonyms);
 }
 
 TEST(LeakCheck, DetectsALeakedValueInPlainQuotedHexOrBase64Form) {

@@ -102,7 +102,7 @@ TEST(FaultyLine, ALabDoesNotGiveItAway) {
   ExplainedRun run = ExplainedRun::of_museum("A1-lost-delete");
   run.interpreter.enter_lab();
 
-  EXPECT_THAT(run.run("why violation --report"),
+  EXPECT_THAT(run.run("why violation --details"),
               AllOf(HasSubstr("the crash of n1"), Not(HasSubstr("restore_index")),
                     Not(HasSubstr("cluster 1"))));
   EXPECT_THAT(run.error("without 214 --fix=all"), HasSubstr("not available in a lab"));
@@ -155,26 +155,6 @@ TEST(WhyCommand, JsonHasTheLinksAndTheFirstDifference) {
   EXPECT_EQ(json_string_field(answer, "bug"), "mvcc_restore_ignores_lone_tombstone");
   EXPECT_EQ(json_string_field(answer.at("links").back(), "role"), "Harm");
   EXPECT_EQ(json_string_field(answer.at("first_difference"), "here"), "missing");
-}
-
-TEST(WhyCommand, TheScriptOfAReportReproducesTheRun) {
-  ExplainedRun run = ExplainedRun::of_museum("A1-lost-delete");
-  const std::string report = run.run("why violation --report");
-  const std::size_t begin = report.find("```\n") + 4;
-
-  script::TestConsole reader;
-  reader.run(report.substr(begin, report.rfind("```") - begin));
-
-  EXPECT_EQ(reader.interpreter.world().digest(), run.timeline().world().digest());
-}
-
-TEST(WhyCommand, AKeyStaysTextInAReport) {
-  ExplainedRun run("put '<b>*a*' 1");
-
-  const std::string report = run.run("why key '<b>*a*' --report");
-
-  EXPECT_THAT(report.substr(0, report.find("```")),
-              AllOf(HasSubstr(R"(\<b\>\*a\*)"), Not(HasSubstr("<b>"))));
 }
 
 TEST(WhyCommand, MistakesGetErrors) {

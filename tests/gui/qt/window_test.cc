@@ -274,7 +274,8 @@ TEST_F(WindowTest, RenderingALabWritesAsManyPngFilesAsItReports) {
                           .panel = {},
                           .size = QSize(640, 400),
                           .select = {}};
-  const auto count = render_parts(order, folder.path());
+  const auto count =
+      render_parts(order, platform::OutputFolder::named(folder.path().toStdString()).value());
   ASSERT_TRUE(count);
   EXPECT_EQ(QDir(folder.path()).entryList({u"*.png"_s}).size(), static_cast<qsizetype>(*count));
   EXPECT_GE(*count, 10U);

@@ -185,7 +185,8 @@ TEST(Marks, AnAnswerBecomesAReportWhoseScriptHasTheMarks) {
   on.explainer().apply("why marks");
   on.explainer().apply("why marks");
   ASSERT_EQ(on.interpreter().marks().all().size(), links.size());
-  const auto files = export_report(on.session(), "a *run*");
+  const auto files =
+      export_report(course::SharedRun::of(on.session(), {.texts = {.title = "a *run*"}}).value());
   ASSERT_TRUE(files) << files.error().detail;
   ASSERT_EQ(files->size(), links.size() + 1);
   const std::string& report = files->front().text;
@@ -199,11 +200,41 @@ TEST(Marks, AnAnswerBecomesAReportWhoseScriptHasTheMarks) {
   EXPECT_EQ(reader.interpreter().marks().all(), on.interpreter().marks().all());
 }
 
+TEST(Marks, ANoteStaysTextInAReport) {
+  MarkingUser on;
+  on.type("cluster 1|settle");
+  on.execute(
+      R"(mark m --title="The log" --note="----\n- 5\n2020. So\n\x1b[31m \u0645\u200c\u06cc")");
+  const auto files = export_report(on.files().share().value());
+  ASSERT_TRUE(files) << files.error().detail;
+  EXPECT_THAT(files->front().text,
+              HasSubstr("\\----\n\n\\- 5\n\n2020\\. So\n\n\\\\x1b\\[31m \u0645\u200c\u06cc\n"));
+}
+
+TEST(Marks, AReportHasTheBranchOnTheScreenAndSlidesHaveAll) {
+  MarkingUser on;
+  on.type(
+      "cluster 3|settle|put a 1|mark one --title=First|put b 2|mark two --title=Second|jump one");
+  on.type("crash n2|crash n3");
+  on.execute("put c 3");
+  on.type("mark three --title=Failure");
+  const auto files = export_report(on.files().share().value());
+  ASSERT_TRUE(files) << files.error().detail;
+  EXPECT_THAT(files->front().text,
+              ::testing::AllOf(HasSubstr("## 2. Failure"), HasSubstr("crash n3"),
+                               HasSubstr("leaves out 1 mark"), Not(HasSubstr("Second")),
+                               Not(HasSubstr("put b"))));
+  EXPECT_EQ(export_svg(on.files().share_marks("svg", course::SharedData::Simulated).value())
+                .value()
+                .size(),
+            3U);
+}
+
 TEST(Marks, AReportHasNoPassword) {
   MarkingUser on;
   on.type("cluster 3 --preset v3.4.23|settle|user add bob:hunter22|put a 1|mark The end");
   on.type("scenario edit 3 user add bob:hunter33");
-  const auto files = export_report(on.session(), "run");
+  const auto files = export_report(on.files().share().value());
   ASSERT_TRUE(files) << files.error().detail;
   for (const ExportedFile& one : *files) EXPECT_THAT(one.text, Not(HasSubstr("hunter")));
 }

@@ -29,7 +29,7 @@ const std::vector<HelpRow> kHelp{
      "starter"},
     {"lab check", "LAB --all --variants --faults"},
     {"lab new", "NAME"},
-    {"lab starter", "LAB TO --student --for --github"},
+    {"lab starter", "LAB TO --student --for --github --force"},
     {"grade",
      "LAB FILE --json --student --class --csv --html --roster --roster-encoding --moodle --canvas "
      "--feedback --whole "

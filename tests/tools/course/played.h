@@ -8,6 +8,7 @@
 
 #include "script/console/syntax/parser.h"
 #include "session/file_session.h"
+#include "session/shared_page.h"
 
 namespace orrery::course {
 
@@ -26,6 +27,12 @@ inline script::Interpreter played_run(std::initializer_list<std::string> lines) 
 
 inline sim::Timeline played(std::initializer_list<std::string> lines) {
   return played_run(lines).timeline();
+}
+
+// The page of a run whose data, even if it is real, the user has asked for.
+inline std::string shared_page(const std::string& title, const sim::Timeline& run) {
+  return shared_page(
+      SharedRun::of(run, {.data = SharedData::All, .texts = {.title = title}}).value());
 }
 
 }  // namespace orrery::course

@@ -7,6 +7,7 @@
 
 #include "platform/disk_quota.h"
 #include "platform/files.h"
+#include "platform/own_data_dir.h"
 #include "platform/temp_directory.h"
 
 namespace orrery::platform {
@@ -77,11 +78,20 @@ TEST(DataDir, ReplacingSucceedsDespiteLeftoversOfAnInterruptedAttempt) {
     ASSERT_TRUE(write_file(folder + left + "/db", "older"));
   }
 
-  const auto replaced = replace_data_dir(disk_with("new"), folder);
+  const auto replaced = replace_own_data_dir(disk_with("new"), folder);
 
   ASSERT_TRUE(replaced) << replaced.error().detail;
   EXPECT_EQ(read_file(folder + "/" + kStore), "new");
   EXPECT_EQ(names_in(folder), std::vector<std::string>{"member"});
+}
+
+TEST(DataDir, AFolderHoldsOnlyTheDiskThatWasWrittenToIt) {
+  const TempDirectory scratch;
+  EXPECT_FALSE(holds_disk(scratch.folder(), disk_with("old")));
+  ASSERT_TRUE(write_data_dir(disk_with("old"), scratch.folder()));
+
+  EXPECT_TRUE(holds_disk(scratch.folder(), disk_with("old")));
+  EXPECT_FALSE(holds_disk(scratch.folder(), disk_with("new")));
 }
 
 }  // namespace

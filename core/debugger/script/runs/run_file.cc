@@ -7,7 +7,6 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "script/console/release_options.h"
-#include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/command.h"
 #include "script/requests/client_submission.h"
 #include "script/runs/changed_core.h"
@@ -164,14 +163,6 @@ Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
   if (done && run.position) done = timeline.switch_to(run.position->branch);
   if (!done) return fail(with_changed_core(done.error(), run));
   return timeline;
-}
-
-std::string run_as_script(const sim::Timeline& timeline,
-                          const ProgressCallback& progress_callback) {
-  std::string out = cluster_line(timeline.config()) + "\n\n";
-  for (const RecordedCommand& command : record(timeline, progress_callback).commands)
-    out += with_shell_syntax_quoted(command.text) + "\n";
-  return out;
 }
 
 }  // namespace orrery::script

@@ -24,9 +24,6 @@ SavedRun run_head(const sim::WorldConfig& config);
 // Records only the cursor's branch, with the steps that it shares with its parents, in version 1. If the progress
 // callback cancels, the saved run ends at that point.
 SavedRun record(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
-// The same commands as the text of a script, for a report. Unlike `save FILE.crank`, it copies no disks.
-std::string run_as_script(const sim::Timeline& timeline,
-                          const ProgressCallback& progress_callback = {});
 // Records all branches and the cursor. Errors: Budget, if the caller cancels.
 Result<SavedRun> record_all(const sim::Timeline& timeline, RecordedSetup setup,
                             const ProgressCallback& progress_callback = {});

@@ -23,6 +23,7 @@ void add_lab_starter(ProgramCommands& all, CLI::App* command) {
       "--github", given.github,
       "Add a GitHub Actions workflow that grades each push. The value is the public repository "
       "from which the workflow downloads Orrery, as OWNER/NAME or OWNER/NAME@TAG");
+  add_force_flag(give);
   give->footer(
       "example: orrery lab starter 1 for-students.zip\n         orrery lab starter 21 mine --for "
       "python");

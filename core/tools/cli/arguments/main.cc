@@ -61,7 +61,7 @@ void add_play(ProgramCommands& all) {
   command
       ->add_flag("--rewrite", options.rewrite,
                  "Update the script file: replace its expected output with the actual output")
-      ->excludes(part);
+      ->excludes(part, "--save");
   command->add_flag("--trust", options.trust, kTrustHelp);
   add_force_flag(command);
   command->footer("example: orrery play labs/01-first-watch --save first.orrery");
@@ -113,6 +113,8 @@ void add_grade_outputs(CLI::App* command, GradeOptions& options) {
           "Which answers to a lab's questions earn points: `right` ones, or `any`, so that a wrong "
           "prediction costs nothing (default: `right`, or the setting of a classroom's folder)")
       ->check(CLI::IsMember({"right", "any"}));
+  for (const char* name : {"--csv", "--html", "--moodle", "--canvas", "--feedback"})
+    command->get_option(name)->needs("--class");
   // Only the class server passes this.
   command->add_option("--code-scores", options.code_scores)->group("");
 }

@@ -11,9 +11,10 @@
 #include "base/text.h"
 #include "cli/print.h"
 #include "course/bug_catalog/museum_scripts.h"
-#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
+#include "platform/output_file.h"
+#include "platform/own_files.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 #include "real_etcd/confirm/etcd_binary.h"
@@ -33,8 +34,7 @@ int could_not_check(const std::string& reason) {
 
 void remove_data_directories(const std::string& folder) {
   for (const std::string& name : platform::names_in(folder)) {
-    std::error_code ignored;
-    if (name.ends_with(".etcd")) std::filesystem::remove_all(text("{}/{}", folder, name), ignored);
+    if (name.ends_with(".etcd")) (void)platform::remove_own(text("{}/{}", folder, name));
   }
 }
 
@@ -42,8 +42,8 @@ void remove_data_directories(const std::string& folder) {
 Result<void> write_responses(const std::string& folder, const real_etcd::Observations& all) {
   std::string table;
   for (const auto& [label, lines] : all) table += text("{}\t{}\n", label, joined(lines, "\t"));
-  return platform::write_file(folder + "/responses.tsv", table,
-                              {.is_private = false, .is_synced = false});
+  return platform::write_own_file(folder + "/responses.tsv", table,
+                                  {.is_private = false, .is_synced = false});
 }
 
 // etcd preallocates 128 MB of WAL per member, so only the first run with each verdict keeps its data directories.
@@ -58,7 +58,7 @@ void run_series(real_etcd::RunSeries& series, const std::vector<real_etcd::Confi
   const auto work = [&](std::size_t job) {
     for (std::uint32_t i = next++; i < options.runs && !platform::Interrupt::came(); i = next++) {
       const std::string place = text("{}/{}/run-{}", folder, series.role, i + 1);
-      const auto made = platform::make_folder(place);
+      const auto made = platform::make_own_folder(place);
       const real_etcd::RunResult result =
           made ? real_etcd::run_on_real_etcd(plans[job], series.commands, place, ports[job])
                : real_etcd::RunResult{.reason = made.error().detail};
@@ -108,12 +108,9 @@ Result<std::vector<real_etcd::ConfirmPlan>> plans_for_workers(const script::Scri
 }
 
 Result<std::string> report_folder(const std::string& requested_path) {
-  if (!platform::names_in(requested_path).empty()) {
-    return fail(Errc::InvalidArgument,
-                text("--report {}: expected a new or empty folder", requested_path));
-  }
-  const auto made = platform::make_folder(requested_path);
-  if (!made) return fail(made.error());
+  const auto made =
+      platform::OutputFolder::empty(requested_path).and_then(&platform::OutputFolder::make);
+  if (!made) return fail(made.error().code, "--report " + made.error().detail);
   return std::filesystem::absolute(requested_path).string();
 }
 
@@ -241,9 +238,14 @@ Result<ConfirmOptions> with_museum_defaults(ConfirmOptions options) {
               "--etcd is required: name an etcd binary, or a release such as v3.5.16");
 }
 
+struct RequestedGoTest {
+  platform::OutputFile file;
+  std::string source;
+};
+
 // Returns the exit status.
 int conclude(const ConfirmOptions& options, const real_etcd::ConfirmPlan& plan,
-             const std::vector<real_etcd::RunSeries>& all, const std::string& go_test) {
+             const std::vector<real_etcd::RunSeries>& all, const RequestedGoTest& go_test) {
   if (platform::Interrupt::came()) return could_not_check("interrupted");
   const int status = real_etcd::conclusion_of(plan, all).status;
   if (options.go_test.empty()) return status;
@@ -251,7 +253,7 @@ int conclude(const ConfirmOptions& options, const real_etcd::ConfirmPlan& plan,
     err(text("orrery: {} was not written, because the bug is not confirmed\n", options.go_test));
     return status;
   }
-  const auto written = platform::write_file(options.go_test, go_test);
+  const auto written = go_test.file.write(go_test.source);
   if (!written) return stopped(written.error());
   err(
       text("orrery: wrote {}; copy it to tests/e2e in etcd's repository, and run `make build` "
@@ -261,16 +263,18 @@ int conclude(const ConfirmOptions& options, const real_etcd::ConfirmPlan& plan,
 }
 
 // The test is made before the first run, so that a script that cannot be exported is refused at once.
-Result<std::string> go_test_for(const ConfirmOptions& options, const real_etcd::ConfirmPlan& plan) {
-  if (options.go_test.empty()) return std::string();
+Result<RequestedGoTest> go_test_for(const ConfirmOptions& options,
+                                    const real_etcd::ConfirmPlan& plan) {
+  if (options.go_test.empty()) return RequestedGoTest();
   if (!options.go_test.ends_with("_test.go")) {
     return fail(
         Errc::InvalidArgument,
         text("--go-test {}: expected a file name that ends with _test.go", options.go_test));
   }
-  const auto writable = platform::check_destination(options.go_test, {options.file});
-  if (!writable) return fail(writable.error());
-  return real_etcd::go_test_of(plan, options.file, options.go_test);
+  const auto file = platform::OutputFile::named(options.go_test, "_test.go", {}, {options.file});
+  if (!file) return fail(file.error());
+  return real_etcd::go_test_of(plan, options.file, options.go_test)
+      .transform([&](const auto& source) { return RequestedGoTest{*file, source}; });
 }
 
 int confirm_script(const ConfirmOptions& options) {
@@ -289,6 +293,7 @@ int confirm_script(const ConfirmOptions& options) {
     return stopped(platform::failed("create", "a temporary folder").error());
   const auto folder = options.report.empty() ? scratch.folder() : report_folder(options.report);
   if (!folder) return stopped(folder.error());
+  const platform::OwnedFolder owned(*folder);
   auto all = series_of(options, *first, scratch.folder());
   if (!all) return status_of_error(all.error());
   const auto plans =
@@ -314,8 +319,8 @@ int confirm_script(const ConfirmOptions& options) {
   }
   out(real_etcd::summary_text(plan, *all));
   if (!options.report.empty()) {
-    const auto written = platform::write_file(*folder + "/summary.md",
-                                              real_etcd::summary_markdown(*script, plan, *all));
+    const auto written = platform::write_own_file(*folder + "/summary.md",
+                                                  real_etcd::summary_markdown(*script, plan, *all));
     if (!written) return stopped(written.error());
   }
   return conclude(options, plan, *all, *go_test);

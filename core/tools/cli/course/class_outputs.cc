@@ -105,9 +105,10 @@ std::string without_controls(std::string text) {
   return text;
 }
 
-Result<void> write_requested(const course::NamedFiles& files) {
+Result<void> write_requested(
+    const std::vector<std::pair<platform::OutputFile, std::string>>& files) {
   for (const auto& [file, bytes] : files) {
-    auto written = file.empty() ? Result<void>() : platform::write_file(file, bytes);
+    auto written = file.is_requested() ? file.write(bytes) : Result<void>();
     if (!written) return written;
   }
   return {};
@@ -163,11 +164,11 @@ int write_class_outputs(const GradeOptions& options, const course::Download& dow
   const course::Gradebook moodle = course::moodle_gradebook(rows, owners);
   const course::Gradebook canvas = course::canvas_gradebook(title, rows, owners);
   const auto written =
-      write_requested({{options.csv, outputs.csv},
-                       {options.html, course::html_of(title, rows, outputs.more_html)},
-                       {options.moodle, moodle.csv},
-                       {options.canvas, canvas.csv},
-                       {options.junit, course::junit_report(title, rows)}});
+      write_requested({{options.outputs.csv, outputs.csv},
+                       {options.outputs.html, course::html_of(title, rows, outputs.more_html)},
+                       {options.outputs.moodle, moodle.csv},
+                       {options.outputs.canvas, canvas.csv},
+                       {options.outputs.junit, course::junit_report(title, rows)}});
   if (!written) return stopped(written.error());
   const std::string_view source = course::platform_name(download.platform);
   out(without_controls(

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "cli/commands.h"
@@ -32,8 +33,9 @@ struct ClassOutputs {
 int write_class_outputs(const GradeOptions& options, const course::Download& download,
                         const std::vector<course::CohortRow>& rows, const ClassOutputs& outputs);
 
-// Skips the files that have no name, which were not asked for.
-Result<void> write_requested(const course::NamedFiles& files);
+// Skips the files that were not asked for.
+Result<void> write_requested(
+    const std::vector<std::pair<platform::OutputFile, std::string>>& files);
 // File names and compiler messages come from students, and a terminal would obey escape sequences in them.
 std::string without_controls(std::string text);
 

@@ -19,6 +19,7 @@
 #include "cli/script_terminal_io.h"
 #include "cli/trust.h"
 #include "course/function_grader/exercise_source.h"
+#include "course/gradebook/feedback.h"
 #include "course/lab_catalog.h"
 #include "course/record_integrity.h"
 #include "platform/archive/unpack.h"
@@ -123,36 +124,54 @@ bool is_record_in(const std::string& folder, const std::string& path) {
   return false;
 }
 
-// Grading a class can take many minutes.
-Result<void> check_grade_outputs(const GradeOptions& options) {
+struct GradeFileOption {
+  std::string GradeOptions::* path;
+  platform::OutputFile GradeOutputs::* file;
+  std::string_view endings;
+};
+
+constexpr auto kGradeFileOptions = std::to_array<GradeFileOption>({
+    {&GradeOptions::csv, &GradeOutputs::csv, ".csv"},
+    {&GradeOptions::html, &GradeOutputs::html, platform::kPageEndings},
+    {&GradeOptions::moodle, &GradeOutputs::moodle, ".csv"},
+    {&GradeOptions::canvas, &GradeOutputs::canvas, ".csv"},
+    {&GradeOptions::gradescope, &GradeOutputs::gradescope, ".json"},
+    {&GradeOptions::junit, &GradeOutputs::junit, ".xml"},
+});
+
+// Grading a class can take many minutes, so this comes first.
+Result<GradeOptions> with_grade_outputs(GradeOptions options) {
   std::vector<std::string> inputs = options.files;
   inputs.push_back(options.folder);
   inputs.push_back(options.roster);
-  const bool is_zip = options.feedback.ends_with(".zip");
-  const std::vector<std::string> files{options.csv,
-                                       options.html,
-                                       options.moodle,
-                                       options.canvas,
-                                       options.gradescope,
-                                       options.junit,
-                                       is_zip ? options.feedback : std::string()};
-  constexpr std::array<std::string_view, 7> kEndings{
-      ".csv", course::kPageEndings, ".csv", ".csv", ".json", ".xml", ".zip"};
-  for (auto file = files.begin(); file != files.end(); ++file) {
-    if (is_record_in(options.folder, *file)) inputs.push_back(*file);
-    const std::string_view endings = kEndings.at(static_cast<std::size_t>(file - files.begin()));
-    if (const auto writable = check_output(*file, endings, inputs); !writable) return writable;
-    const auto is_same = [&](const std::string& one) { return platform::is_same_file(one, *file); };
-    if (std::any_of(files.begin(), file, is_same) && !platform::is_stream(*file)) {
+  std::vector<std::string> taken{options.feedback};
+  for (const GradeFileOption& one : kGradeFileOptions) {
+    const std::string& path = options.*one.path;
+    if (is_record_in(options.folder, path)) inputs.push_back(path);
+    auto file = named_output(path, one.endings, inputs);
+    if (!file) return fail(file.error());
+    const auto is_same = [&](const std::string& other) {
+      return platform::is_same_file(other, path);
+    };
+    if (std::ranges::any_of(taken, is_same) && !platform::is_stream(path)) {
       return fail(
           Errc::InvalidArgument,
           text(
               "{}: two output options would write to this same file; give each option its own file",
-              *file));
+              path));
     }
+    taken.push_back(path);
+    options.outputs.*one.file = *std::move(file);
   }
-  const auto pages = platform::check_output_folder(is_zip ? std::string() : options.feedback);
-  return pages ? platform::check_output_folder(options.save) : pages;
+  if (const auto runs = platform::check_output_folder(options.save); !runs)
+    return fail(runs.error());
+  if (options.feedback.empty()) return options;
+  platform::Consent consent = user_capabilities().consent();
+  if (!options.feedback.ends_with(".zip")) consent.is_earlier_output = course::is_feedback_file;
+  auto feedback = course::FolderOrZip::named(options.feedback, consent, inputs);
+  if (!feedback) return fail(feedback.error());
+  options.outputs.feedback = *std::move(feedback);
+  return options;
 }
 
 // A pipe can be read only once, and a record may come from one.
@@ -176,13 +195,14 @@ int grade_record_files(const GradeOptions& options, const course::Lab& lab) {
 
 }  // namespace
 
-int grade(const GradeOptions& options) {
+int grade(const GradeOptions& given) {
+  const auto completed = with_grade_outputs(given);
+  if (!completed) return stopped(completed.error());
+  const GradeOptions& options = *completed;
   const auto lab = course::find_lab(options.what);
   const auto labs =
       lab ? Result<std::vector<course::Lab>>(std::vector{*lab}) : labs_named_by(options.what);
   if (!labs) return stopped(labs.error());
-  if (const auto writable = check_grade_outputs(options); !writable)
-    return stopped(writable.error());
   const platform::TempScope temporary_files;
   if (!lab) return grade_course(options, *labs);
   const bool is_whole =

@@ -17,6 +17,7 @@
 #include "course/gradebook/test_reports.h"
 #include "course/lab_progress.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/temp_directory.h"
 #include "session/web_app_file.h"
 
@@ -51,7 +52,9 @@ class FeedbackPages {
     }
     const std::string page =
         course::feedback_page(*course, graded.row, graded.grade, graded.record, living);
-    (void)platform::write_file(page_of(at), page, {.is_synced = false});
+    // This runs in a worker process. A full disk still has room for the empty page that tells write() of the failure.
+    if (!platform::write_own_file(page_of(at), page, {.is_synced = false}))
+      (void)platform::write_own_file(page_of(at), "", {.is_synced = false});
   }
 
   // Writes the pages at the paths that each student's platform expects.
@@ -60,10 +63,16 @@ class FeedbackPages {
     course::NamedFiles files;
     for (std::size_t i = 0; i < owners_.size(); ++i) {
       auto page = platform::read_file(page_of(i));
+      if (page && page->empty()) {
+        return fail(Errc::Io,
+                    text("{}: cannot write the feedback pages: {} has no room for them; set "
+                         "TMPDIR to another directory",
+                         options_.feedback, pages_.folder()));
+      }
       if (page) files.emplace_back(owners_[i].place + "feedback.html", std::move(*page));
     }
     if (has_common_core()) files.emplace_back(kCore, core_);
-    return course::write_files(options_.feedback, files);
+    return options_.outputs.feedback->write(files);
   }
 
  private:
@@ -138,8 +147,8 @@ int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) 
           "your own record."};
   if (download->students.size() == 1) row = grader->grade(download->students.front()).row;
   const auto written =
-      write_requested({{options.gradescope, course::gradescope_results(row)},
-                       {options.junit, course::junit_report(course->title(), {row})}});
+      write_requested({{options.outputs.gradescope, course::gradescope_results(row)},
+                       {options.outputs.junit, course::junit_report(course->title(), {row})}});
   if (!written) return stopped(written.error());
   out(without_controls(text("{}\n{}{}", course->title(), grader->total_text(), report_of(row))));
   return row.error.empty() && row.points() == row.max_points() ? kHolds : kDoesNotHold;

@@ -26,13 +26,13 @@
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/real_path.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 #include "script/console/show/show_story.h"
 #include "script/console/syntax/command.h"
 #include "script/runs/run_file.h"
-#include "session/file_replacement.h"
 #include "session/source_text.h"
 #include "sim/student_function.h"
 
@@ -66,29 +66,35 @@ class LostRuns {
     return text("{}/{}-{}.orrery", folder_, name_, number);
   }
 
-  // Reports errors only if the user chose the location.
+  // If the user did not choose the location, an error is only a warning.
   Result<void> save(const CodeGrade& grade) const {
     if (!has_place() || grade.lost.empty()) return {};
-    // The numbers of an earlier grading mean other checks.
-    std::error_code ignored;
-    for (const std::string& old : platform::names_in(folder_)) {
-      const auto number = leading_number<std::size_t>(old.substr(old.rfind('-') + 1));
-      if (number > 0 && !has_run(grade, number) && check_replaceable(number))
-        std::filesystem::remove(file(number), ignored);
-    }
-    Result<void> saved = platform::make_folder(folder_);
-    for (std::size_t i = 0; saved && i < grade.lost.size(); ++i) {
-      if (grade.lost[i].run.empty()) continue;
-      saved = check_replaceable(i + 1);
-      if (saved) saved = platform::write_file(file(i + 1), grade.lost[i].run);
-    }
-    return is_requested_ ? saved : Result<void>();
+    const auto saved = replace_runs(grade);
+    if (saved || is_requested_) return saved;
+    err(text("orrery: the runs of the failed checks were not saved: {}\n", saved.error().detail));
+    return {};
   }
 
  private:
-  // `serve --record` numbers its recordings in the same way.
-  Result<void> check_replaceable(std::size_t number) const {
-    return course::check_replacement(file(number), course::kRunEndings, {});
+  Result<void> replace_runs(const CodeGrade& grade) const {
+    platform::Consent consent = user_capabilities().consent();
+    consent.is_earlier_output = [](std::string_view old) { return old.starts_with("orrery "); };
+    const auto folder = platform::OutputFolder::named(folder_, consent);
+    if (!folder) return fail(folder.error());
+    // The numbers of an earlier grading mean other checks.
+    for (const std::string& old : platform::names_in(folder_)) {
+      const auto number = leading_number<std::size_t>(old.substr(old.rfind('-') + 1));
+      if (number == 0 || has_run(grade, number)) continue;
+      (void)platform::OutputFile::derived(file(number),
+                                          {.is_earlier_output = consent.is_earlier_output})
+          .and_then(&platform::OutputFile::remove);
+    }
+    platform::NamedFiles runs;
+    for (std::size_t number = 1; number <= grade.lost.size(); ++number) {
+      if (has_run(grade, number))
+        runs.emplace_back(text("{}-{}.orrery", name_, number), grade.lost[number - 1].run);
+    }
+    return folder->write(runs);
   }
 
   std::string name_;
@@ -231,7 +237,7 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
                             const std::string& source, const std::string& scratch) {
   const std::string module = scratch + "/orrery.wasm";
   const std::string decoded = scratch + "/decoded.cc";
-  if (const auto written = platform::write_file(decoded, source); !written) return written;
+  if (const auto written = platform::write_own_file(decoded, source); !written) return written;
   const auto made =
       course::function_grader::compile_for_page({.file = decoded,
                                                  .name = task.file(),
@@ -240,7 +246,13 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
                                                  .program = module});
   if (!made) return made;
   const auto bytes = platform::read_file(module);
-  return bytes ? platform::write_file(options.save + "/orrery.wasm", *bytes) : fail(bytes.error());
+  if (!bytes) return fail(bytes.error());
+  platform::Consent consent = user_capabilities().consent();
+  consent.is_earlier_output = [](std::string_view old) {
+    return old.starts_with(std::string_view("\0asm", 4));
+  };
+  return platform::OutputFile::derived(options.save + "/orrery.wasm", consent)
+      .and_then([&](const platform::OutputFile& file) { return file.write(*bytes); });
 }
 
 // The folder is resolved, but a link to the file keeps its name.
@@ -425,6 +437,7 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
       std::ranges::any_of(grade.lost, [](const LostRule& one) { return !one.run.empty(); });
   if (has_runs && !options.page.empty() && !options.save.empty()) {
     const auto made = save_page_core(options, **task, *source, scratch.folder());
+    if (!made && made.error().code == Errc::Io) return stopped(made.error());
     if (!made) err(made.error().detail + "\n");
   }
   out(options.json ? serialize(json_of_function(options, lab, runs, grade)) + "\n"

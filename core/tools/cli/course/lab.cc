@@ -53,14 +53,17 @@ Result<course::LabProgress> graded_course(const LabOptions& options,
   return course::LabProgress::open_as_in(attempt.release, course->file(), worlds);
 }
 
-Result<void> check_lab_outputs(const LabOptions& options) {
+// Returns the file of --save.
+Result<platform::OutputFile> lab_outputs(const LabOptions& options) {
   const std::string script = course::find_script(options.what).value_or("");
-  const auto run = check_output(options.save, course::kRunEndings, {script, options.record});
+  auto run = named_output(options.save, platform::kRunEndings, {script, options.record});
   // With --step the record may be a submission that is only viewed.
   if (!run || options.record.empty() || options.step > 0) return run;
-  return platform::file_exists(options.record)
-             ? platform::check_destination(options.record, {script})
-             : platform::check_output_folder(platform::folder_of(options.record) + ".");
+  const auto record =
+      platform::file_exists(options.record)
+          ? platform::check_destination(options.record, {script})
+          : platform::check_output_folder(platform::folder_of(options.record) + ".");
+  return record ? run : fail(record.error());
 }
 
 }  // namespace
@@ -72,7 +75,8 @@ int lab(const LabOptions& options) {
   }
   if (!options.hand_in.empty()) return hand_in_record(options);
   if (options.what.empty()) return list_labs();
-  if (const auto writable = check_lab_outputs(options); !writable) return stopped(writable.error());
+  const auto run_file = lab_outputs(options);
+  if (!run_file) return stopped(run_file.error());
   auto record = own_record(options);
   if (!record) return stopped(record.error());
   auto course = options.step > 0 ? graded_course(options, *record)
@@ -91,10 +95,9 @@ int lab(const LabOptions& options) {
                                       : play_lesson(lesson, options.part - 1,
                                                     last_words(options, lesson.record()));
   const auto kept = options.step > 0 ? Result<void>() : lesson.save();
-  // Failing to open the record is an error only if the user named the file.
-  const int after_record = kept || options.record.empty() ? status : stopped(kept.error());
+  const int after_record = kept ? status : stopped(unsaved_work(kept.error()));
   if (options.save.empty()) return after_record;
-  const auto saved = lesson.lab().session().save(options.save);
+  const auto saved = lesson.lab().session().save(*run_file);
   return saved ? after_record : stopped(saved.error());
 }
 

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
+#include "cli/trust.h"
 #include "course/authoring/check_lab.h"
 #include "course/authoring/exercise_checks.h"
 #include "course/authoring/github_workflow.h"
@@ -26,26 +27,15 @@ std::string seconds_since(std::chrono::steady_clock::time_point begin) {
   return text("{}.{} s", tenths / 10, tenths % 10);
 }
 
-// A teacher may write a lab's student copy again, but never over the lab. Starter code that was edited is a student's
-// work.
-Result<void> check_starter_output(const StarterOptions& options, const course::Lab& lab,
-                                  const course::NamedFiles& files) {
+// Not even --force writes a lab's student copy over the lab.
+Result<course::FolderOrZip> starter_output(const StarterOptions& options, const course::Lab& lab) {
   if (platform::is_same_file(options.to, lab.folder)) {
     return fail(Errc::InvalidArgument,
                 text("{}: writing the students' copy here would overwrite the "
                      "original lab; name another directory",
                      options.to));
   }
-  if (options.language.empty()) return {};
-  for (const auto& [name, bytes] : files) {
-    const std::string file = text("{}/{}", options.to, name);
-    if (platform::read_file(file).value_or(bytes) == bytes) continue;
-    return fail(Errc::InvalidState,
-                text("{} differs from the starter code and would be replaced; name another "
-                     "directory",
-                     file));
-  }
-  return {};
+  return course::FolderOrZip::named(options.to, user_capabilities().consent());
 }
 
 }  // namespace
@@ -112,10 +102,9 @@ int hand_out(const StarterOptions& options) {
       if (!is_kept) files->emplace_back(name, bytes);
     }
   }
-  if (const auto writable = check_starter_output(options, *lab, *files); !writable)
-    return stopped(writable.error());
-  if (const auto written = course::write_files(options.to, *files); !written)
-    return stopped(written.error());
+  const auto output = starter_output(options, *lab);
+  if (!output) return stopped(output.error());
+  if (const auto written = output->write(*files); !written) return stopped(written.error());
   if (is_program) {
     out(text("{}: {} files. README.md explains the steps up to electing a leader.\n", options.to,
              files->size()));

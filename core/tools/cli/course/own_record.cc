@@ -3,11 +3,9 @@
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/print.h"
-#include "cli/trust.h"
 #include "course/lab_catalog.h"
 #include "platform/destination.h"
 #include "platform/files.h"
-#include "session/file_replacement.h"
 #include "session/student_variant.h"
 
 namespace orrery::cli {
@@ -25,28 +23,21 @@ void mention_default_record(const LabOptions& options, const std::string& lab) {
            shell_word(options.record), shell_word(options.what)));
 }
 
-// A damaged or empty record is replaced by a new one, but this file may never have been a record.
-Result<void> check_record_file(const std::string& file, const std::string& lab) {
-  if (!platform::holds_data(file)) return {};
-  const auto there = course::LabRecord::open(file, lab);
-  if (there && (!there->is_empty() || !there->what_instead().empty() || !there->student().empty()))
-    return {};
-  return course::check_replacement(file, ".json .crank", user_capabilities());
-}
-
 }  // namespace
 
 Result<course::LabRecord> own_record(const LabOptions& options) {
   const auto lab = course::find_lab(options.what);
   const std::string name = lab ? lab->record_name() : "";
-  if (const auto allowed = check_record_file(options.record, name); !allowed)
-    return fail(allowed.error());
   if (lab && !options.record.empty() && options.hand_in.empty())
     mention_default_record(options, name);
   std::string warning;
   const bool is_default = options.record.empty() && lab && !course::default_record_path().empty();
-  auto record = is_default ? course::LabRecord::open_default(name, warning)
-                           : course::LabRecord::open_own(options.record, name, warning);
+  // A record that is only viewed is never written, so it may be any script.
+  const auto open_named = [&] {
+    return options.step > 0 ? course::LabRecord::open(options.record, name)
+                            : course::LabRecord::open_own(options.record, name, warning);
+  };
+  auto record = is_default ? course::LabRecord::open_default(name, warning) : open_named();
   if (!warning.empty()) err(warning);
   const auto handed_to = lab ? course::student_in(lab->scenario()) : std::nullopt;
   const std::string student = options.student.empty() ? handed_to.value_or("") : options.student;
@@ -68,8 +59,7 @@ int add_to_own_record(const LabOptions& options) {
     return stopped(
         {Errc::NotFound, "--add: there is no home directory; name your record with --record FILE"});
   }
-  const auto added = check_record_file(file, "").and_then(
-      [&] { return course::add_records(file, options.added, options.student); });
+  const auto added = course::add_records(file, options.added, options.student);
   if (!added) return stopped(added.error());
   out(text("Added the work to {}.\n", file));
   return kHolds;

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "own_raft/node_runner/node_process_pool.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/real_path.h"
 #include "platform/sandbox/interpreter_shims.h"
 #include "platform/sandbox/resource_limits.h"
@@ -155,9 +156,9 @@ Result<course::function_grader::CodeGrade> grade_hand_in(const course::raft_grad
   const platform::TempDirectory scratch;
   const std::string folder = scratch.folder() + "/own";
   // Links stay links, so that the sandbox decides whether their targets may be read.
-  fs::copy(platform::real_path(submission), folder,
-           fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
-  if (!error) fs::current_path(folder, error);
+  if (const auto copied = platform::copy_to_own(platform::real_path(submission), folder); !copied)
+    return fail(Errc::Io, text("Cannot copy the submission: {}", copied.error().detail));
+  fs::current_path(folder, error);
   if (error) return fail(Errc::Io, text("Cannot copy the submission: {}", error.message()));
   auto out = build_and_grade(stage, folder);
   fs::current_path(before, error);

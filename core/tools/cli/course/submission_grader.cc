@@ -10,6 +10,7 @@
 #include "course/function_grader/submission.h"
 #include "course/gradebook/reference_solution.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/sandbox/filesystem_jail.h"
 #include "platform/temp_directory.h"
 
@@ -82,7 +83,7 @@ Result<course::CohortPart> graded_version(const course::Lab& lab,
   course::CohortPart out{.function = task.file(), .max_points = task.points.size()};
   const platform::TempDirectory scratch;
   const std::string file = text("{}/{}", scratch.folder(), task.file());
-  const auto kept = platform::write_file(file, version.bytes);
+  const auto kept = platform::write_own_file(file, version.bytes);
   const auto grade = kept ? course::function_grader::grade_submission(
                                 task, file,
                                 {.given = course::function_grader::given_file(lab.folder, task),

@@ -310,11 +310,12 @@ class TerminalLesson {
     return kHolds;
   }
 
-  // Warns once if saving fails. Returns whether the work is on disk.
+  // Warns of the first failure, and again whenever a task is done. Returns whether the work is on disk.
   bool save() {
     if (is_viewing_) return false;
     const auto saved = lesson_.save();
-    if (!saved && !std::exchange(is_warned_, true)) err(saved.error().detail + "\n");
+    if (!saved && !std::exchange(is_warned_, true)) err(unsaved_work(saved.error()).detail + "\n");
+    if (saved) is_warned_ = false;
     return saved && !lesson_.record().file().empty();
   }
 
@@ -371,6 +372,7 @@ class TerminalLesson {
   void announce_done(const course::TaskState& task) {
     shown_.is_done = true;
     shown_.was_done = true;
+    is_warned_ = false;
     save();
     if (shown_.owes_verdict && lesson_.waits_for_answer()) {
       say({"The question is still open: type `answer` followed by your prediction."});
@@ -392,6 +394,7 @@ class TerminalLesson {
 
   void print_ending() const {
     print_programming_task();
+    if (is_warned_) return;
     for (const std::string& line : last_words_) out(line + "\n");
   }
 
@@ -419,6 +422,10 @@ class TerminalLesson {
 };
 
 }  // namespace
+
+Error unsaved_work(const Error& cause) {
+  return {cause.code, text("Your work on this lab is not saved. {}", cause.detail)};
+}
 
 int play_lesson(course::Lesson& lesson, std::size_t part, std::vector<std::string> last_words) {
   return TerminalLesson(lesson, std::move(last_words)).play(part);

@@ -17,4 +17,7 @@ int play_lesson(course::Lesson& lesson, std::size_t part, std::vector<std::strin
 int view_attempt(course::Lesson& lesson, std::size_t part, const course::Attempt& attempt,
                  std::size_t step);
 
+// What the student is told when their record cannot be written.
+Error unsaved_work(const Error& cause);
+
 }  // namespace orrery::cli

@@ -6,30 +6,46 @@
 #include "course/lab_catalog.h"
 #include "exporter/formats.h"
 #include "platform/files.h"
-#include "script/runs/hidden_passwords.h"
+#include "script/runs/debugger_setup.h"
+#include "script/runs/run_file.h"
 #include "script/runs/run_in_html.h"
 #include "session/file_session.h"
 #include "session/script_narration.h"
 #include "session/script_player.h"
-#include "session/shared_marks.h"
+#include "session/shared_run.h"
 
 namespace orrery::cli {
 
-Result<LoadedRun> run_of(const std::string& what, const std::string& destination,
-                         std::string_view endings, bool trust) {
-  const bool is_saved = script::names_saved_run(what);
-  const auto file = is_saved ? Result<std::string>(what) : course::find_script(what);
-  if (!file) return fail(file.error());
-  if (const auto writable = check_output(destination, endings, {*file}); !writable)
-    return fail(writable.error());
-  if (is_saved) {
-    auto timeline = course::read_and_replay(what);
-    if (!timeline) return fail(timeline.error());
-    auto marks = course::marks_saved_in(what, *timeline);
-    if (!marks) return fail(marks.error());
-    return LoadedRun{.timeline = std::move(*timeline), .marks = *std::move(marks)};
-  }
-  auto play = course::ScriptPlayer::open(*file);
+namespace {
+
+LoadedRun marked_run(sim::Timeline timeline, std::vector<script::TimelineMark> marks) {
+  LoadedRun out;
+  out.session.interpreter().adopt(
+      std::move(timeline),
+      {.marks = std::move(marks), .breakpoints = {}, .pins = {}, .invariants = {}});
+  return out;
+}
+
+Result<LoadedRun> replayed_with_marks(const std::string& file) {
+  const auto run = platform::read_file(file).and_then(
+      [&](const std::string& bytes) { return script::read_run(file, bytes); });
+  if (!run) return fail(run.error());
+  auto timeline = script::replay(file, *run);
+  if (!timeline) return fail(timeline.error());
+  auto parsed = script::parse_setup(file, {.marks = run->setup.marks}, *timeline);
+  if (!parsed) return fail(parsed.error());
+  return marked_run(*std::move(timeline), std::move(parsed->setup.marks));
+}
+
+}  // namespace
+
+Result<std::string> input_file_of(const std::string& what) {
+  return script::names_saved_run(what) ? Result<std::string>(what) : course::find_script(what);
+}
+
+Result<LoadedRun> run_of(const std::string& file, bool trust) {
+  if (script::names_saved_run(file)) return replayed_with_marks(file);
+  auto play = course::ScriptPlayer::open(file);
   if (!play) return fail(play.error());
   play->session().grant(input_capabilities(trust));
   course::ScriptNarration narration;
@@ -42,13 +58,12 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
   report_diverted_files(play->session());
   if (!played && played.error().code != Errc::Expectation) return fail(played.error());
   const script::Interpreter& played_run = play->session().interpreter();
-  LoadedRun run{.timeline = played_run.timeline(),
-                .narration = narration.html(),
-                .marks = course::marks_on_branch(played_run.timeline(), played_run.marks())};
+  LoadedRun run = marked_run(played_run.timeline(), played_run.marks().all());
+  run.narration = narration.html();
   if (played) return run;
   run.status = stopped(played.error());
   err(text("The script stopped at the failure above, so the output ends at step {}.\n",
-           run.timeline.position()));
+           played_run.timeline().position()));
   return run;
 }
 
@@ -66,11 +81,16 @@ int export_run(const ExportOptions& options) {
     return stopped({Errc::InvalidArgument, text("unknown format {}; the formats are:\n{}",
                                                 quoted(options.format), format_list())});
   }
-  const auto run = run_of(options.what, options.to, text(".{}", format->ending), options.trust);
+  const auto input = input_file_of(options.what);
+  if (!input) return stopped(input.error());
+  const auto output = named_output(options.to, text(".{}", format->ending), {*input});
+  if (!output) return stopped(output.error());
+  const auto run = run_of(*input, options.trust);
   if (!run) return stopped(run.error());
-  // Where passwords cannot be replaced, the run has outside data, and its export is as private as the run.
-  const sim::Timeline timeline =
-      script::with_hidden_passwords(run->timeline).value_or(run->timeline);
+  // A table is for working with the user's own data, so it keeps that.
+  const auto shared = course::SharedRun::of(run->session, {.data = course::SharedData::All});
+  if (!shared) return stopped(shared.error());
+  const sim::Timeline& timeline = shared->timeline();
   if (const auto possible = exporter::check_exportable(*format, timeline); !possible)
     return stopped(possible.error());
   const std::string written = format->write(timeline, {}).value_or("");
@@ -78,8 +98,7 @@ int export_run(const ExportOptions& options) {
     out(written);
     return run->status;
   }
-  const auto done = platform::write_file(options.to, written,
-                                         {.is_private = course::has_outside_data(run->timeline)});
+  const auto done = output->write(written, shared->write_options());
   return done ? run->status : stopped(done.error());
 }
 

@@ -6,12 +6,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "base/result.h"
-#include "script/console/debugger/marks.h"
-#include "sim/timeline.h"
+#include "session/file_session.h"
 
 namespace orrery::cli {
 
@@ -33,16 +31,16 @@ struct CheckHistoryOptions {
 int check_history(const CheckHistoryOptions& options);
 
 struct LoadedRun {
-  sim::Timeline timeline;
+  course::FileSession session;  // has only the steps and the marks
   int status = 0;  // 1 = the script stopped at a failed expectation, which has been reported
   std::string narration = {};  // of a script, as HTML
-  std::vector<script::TimelineMark> marks = {};
 };
 
-// Loads a saved run, or plays a script or lab, after checking that `destination` can take the output. A run that ends
-// in a failed expectation is returned, because it shows the failure. Any other error of the script is an error.
-Result<LoadedRun> run_of(const std::string& what, const std::string& destination,
-                         std::string_view endings, bool trust);
+// The file of a saved run, a script or a lab.
+Result<std::string> input_file_of(const std::string& what);
+// Loads a saved run, or plays a script. A run that ends in a failed expectation is returned, because it shows the
+// failure. Any other error of the script is an error.
+Result<LoadedRun> run_of(const std::string& file, bool trust);
 
 struct ExportOptions {
   std::string what;    // a saved run, a script or a lab

@@ -20,8 +20,6 @@ Result<script::RecordedMember> read_record(const std::string& file) {
 }
 
 Result<script::JoinedRuns> join_files(const JoinOptions& options) {
-  if (const auto writable = check_output(options.to, ".orrery", options.files); !writable)
-    return fail(writable.error());
   std::vector<script::RecordedMember> records;
   for (const std::string& file : options.files) {
     auto record = read_record(file);
@@ -34,10 +32,12 @@ Result<script::JoinedRuns> join_files(const JoinOptions& options) {
 }  // namespace
 
 int join_records(const JoinOptions& options) {
+  const auto output = named_output(options.to, ".orrery", options.files);
+  if (!output) return stopped(output.error());
   const auto joined = join_files(options);
   if (!joined) return stopped(joined.error());
   const script::SavedRun run = script::record(joined->timeline);
-  const auto written = platform::write_file(options.to, script::to_text(run), {.is_private = true});
+  const auto written = output->write(script::to_text(run), {.is_private = true});
   if (!written) return stopped(written.error());
   for (std::size_t i = 0; i < joined->members.size(); ++i) {
     out(text("n{} is {}\n", i + 1, joined->members[i]));

@@ -11,7 +11,7 @@
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
-#include "platform/user_directories.h"
+#include "platform/output_file.h"
 #include "serve/etcd/serving/release_flag.h"
 #include "sim/linearizability/checker.h"
 
@@ -135,7 +135,6 @@ script::SavedRun explained(script::SavedRun run, const std::string& line,
 Result<void> keep(const FuzzCommand& command, const std::string& line, const TriedClient& tried,
                   const std::string& order_violation) {
   const std::string folder = command.save.empty() ? "." : command.save;
-  (void)platform::make_folder(folder);
   std::string base = folder + "/client";
   const auto is_taken = [&](const char* ending) { return platform::file_exists(base + ending); };
   for (int number = 2; is_taken(".crank") || is_taken(".history") || is_taken(".orrery"); ++number)
@@ -144,14 +143,16 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
       "# Faults to inject while `{}` runs. Start the cluster with:\n"
       "#   orrery serve --members {} --console < {}.crank\n{}\n",
       command.client, std::max(command.options.members, 1U), shell_word(base), line);
-  const std::array<std::pair<std::string, std::string>, 3> files{
-      {{".crank", script},
-       {".history", tried.printed},
-       {".orrery", script::to_text(explained(tried.run, line, order_violation))}}};
-  for (const auto& [ending, bytes] : files) {
-    const auto done = platform::write_file(base + ending, bytes, {.is_private = true});
-    if (!done) return done;
-  }
+  const std::string name = base.substr(folder.size() + 1);
+  const platform::NamedFiles files{
+      {name + ".crank", script},
+      {name + ".history", tried.printed},
+      {name + ".orrery", script::to_text(explained(tried.run, line, order_violation))}};
+  const auto done =
+      platform::OutputFolder::named(folder).and_then([&](const platform::OutputFolder& found) {
+        return found.write(files, {.is_private = true});
+      });
+  if (!done) return done;
   out(
       text("{0}.crank    the fault, for `orrery serve --console`\n"
            "{0}.history  the client history: orrery check-history {1}.history\n"

@@ -15,8 +15,8 @@
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
+#include "platform/output_file.h"
 #include "platform/usable_cores.h"
-#include "platform/user_directories.h"
 #include "platform/worker_pool.h"
 #include "script/scenario/line_list.h"
 #include "script/scenario/script_lines.h"
@@ -157,7 +157,7 @@ struct FoundScript {
 Result<std::vector<FoundScript>> saved_scripts(const FuzzCommand& command,
                                                const outcomes::SearchRun& run, Shard shard) {
   const std::string name = command.script.substr(platform::folder_of(command.script).size());
-  const std::string stem = text("{}/{}-found{}", command.save, name.substr(0, name.rfind('.')),
+  const std::string stem = text("{}-found{}", name.substr(0, name.rfind('.')),
                                 shard.of == 1 ? "" : text("-{}", shard.no));
   std::vector<FoundScript> scripts;
   for (const outcomes::Find& find : run.finds()) {
@@ -166,9 +166,10 @@ Result<std::vector<FoundScript>> saved_scripts(const FuzzCommand& command,
     FoundScript& one = scripts.emplace_back();
     one.text = outcomes::script_of(find, run.search(), until_interrupted());
     if (command.save.empty()) continue;
-    const auto written = platform::make_folder(command.save).and_then([&] {
-      return platform::write_new_file(stem + letter + ".crank", one.text);
-    });
+    const auto written =
+        platform::OutputFolder::named(command.save).and_then([&](const auto& found) {
+          return found.add(stem + letter + ".crank", one.text);
+        });
     if (!written) return fail(written.error());
     one.file = *written;
   }

@@ -10,11 +10,10 @@
 #include "cli/fuzz/go_raft_campaign.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
-#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
+#include "platform/output_file.h"
 #include "platform/terminal.h"
-#include "platform/user_directories.h"
 #include "script/runs/run_file.h"
 #include "script/runs/saved_run.h"
 #include "search/fuzz/scenario_player.h"
@@ -77,18 +76,25 @@ std::string failure_stem(const FuzzCommand& command, const fuzz::FuzzFind& find,
     if (!kind.empty()) name = kind;
     std::ranges::replace(name, ' ', '-');
   }
-  return text("{}/{}-seed{}", command.save, name, seed);
+  return text("{}-seed{}", name, seed);
+}
+
+// Returns the path at which it has saved the file.
+Result<std::string> save_find(const FuzzCommand& command, const std::string& name,
+                              std::string_view bytes) {
+  return platform::OutputFolder::named(command.save).and_then([&](const auto& found) {
+    return found.add(name, bytes);
+  });
 }
 
 Result<std::string> keep_run(const FuzzCommand& command, const fuzz::FuzzFind& find,
                              std::uint64_t seed, std::string_view ending = ".orrery") {
   if (command.save.empty()) return std::string();
-  (void)platform::make_folder(command.save);
   const std::string file = failure_stem(command, find, seed).append(ending);
   sim::Timeline run = fuzz::timeline_of(find);
   // Records the violation in the run, so that it is visible when the file is opened.
   invariants::record_failure(run, find.violation);
-  return platform::write_new_file(file, script::to_text(script::record(run)));
+  return save_find(command, file, script::to_text(script::record(run)));
 }
 
 // How much shorter the run became.
@@ -131,8 +137,7 @@ Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::FuzzFind& find
     if (!run) return fail(run.error());
     out.run = *run;
   }
-  const auto kept =
-      platform::write_new_file(failure_stem(command, find, seed) + ".crank", out.script);
+  const auto kept = save_find(command, failure_stem(command, find, seed) + ".crank", out.script);
   if (!kept) return fail(kept.error());
   out.file = *kept;
   return out;

@@ -32,12 +32,11 @@ std::vector<std::string> through_target(const RecordedEvents& events) {
 
 int write_events(const RecordedEvents& events, const std::string& file,
                  const std::string& program) {
-  if (const auto writable = check_output(file, ".jsonl .json"); !writable)
-    return stopped(writable.error());
+  const auto output = named_output(file, ".jsonl .json");
+  if (!output) return stopped(output.error());
   std::string lines;
   for (const std::string& line : through_target(events)) lines += line + "\n";
-  if (const auto written = platform::write_file(file, lines); !written)
-    return stopped(written.error());
+  if (const auto written = output->write(lines); !written) return stopped(written.error());
   out(
       text("{} has the {} events that n{} received since it started. The last one is step {}'s.\n"
            "Run your debugger on: {} < {}\n",

@@ -8,6 +8,7 @@
 #include "debugger_scripts.h"
 #include "platform/files.h"
 #include "platform/foreground_program.h"
+#include "platform/own_files.h"
 #include "platform/temp_directory.h"
 
 namespace orrery::cli {
@@ -125,7 +126,7 @@ Result<void> run_debugger(RealDebugger debugger, const DebuggerPlan& plan,
        text("source {}{}\n{}", folder, call.script_name, plan.file.empty() ? "exit\n" : "")},
       {call.script_name, preamble + std::string(call.script)}};
   for (const auto& [name, bytes] : files) {
-    if (auto done = platform::write_file(folder + name, bytes, {.is_synced = false}); !done)
+    if (auto done = platform::write_own_file(folder + name, bytes, {.is_synced = false}); !done)
       return done;
   }
   const auto ended =

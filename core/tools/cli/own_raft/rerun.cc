@@ -13,11 +13,11 @@ namespace orrery::cli {
 
 namespace {
 
-int rerun_function(const RerunOptions& options, course::FileSession& session) {
+int rerun_function(const platform::OutputFile& output, course::FileSession& session) {
   const auto replay = session.replay_edited_function();
   if (!replay) return stopped(replay.error());
   out(replay->report);
-  const auto saved = options.save.empty() ? Result<void>() : session.save(options.save);
+  const auto saved = output.is_requested() ? session.save(output) : Result<void>();
   if (!saved) return stopped(saved.error());
   return replay->has_wrong_call ? kDoesNotHold : kHolds;
 }
@@ -26,8 +26,8 @@ int rerun_function(const RerunOptions& options, course::FileSession& session) {
 
 int rerun(const RerunOptions& options) {
   // The saved run has the old one as a branch, so it may replace it.
-  if (const auto writable = check_output(options.save, course::kRunEndings); !writable)
-    return stopped(writable.error());
+  const auto output = named_output(options.save, platform::kRunEndings);
+  if (!output) return stopped(output.error());
   course::FileSession session;
   session.grant(user_capabilities(options.trust));
   const std::string line = "load " + script::word_text(options.run);
@@ -35,7 +35,7 @@ int rerun(const RerunOptions& options) {
   if (!load) return stopped(load.error());
   if (const auto failed = session.execute(*load, line).error) return stopped(*failed);
   if (session.interpreter().timeline().config().function != nullptr)
-    return rerun_function(options, session);
+    return rerun_function(*output, session);
 
   if (external_node::is_go_raft(session.interpreter().timeline().config().program))
     err("Building your Raft and replaying the run...\n");
@@ -43,7 +43,7 @@ int rerun(const RerunOptions& options) {
   if (!replay) return stopped(replay.error());
   out(script::report_of(*replay, session.interpreter().timeline().config().program));
   if (!options.save.empty()) {
-    if (const auto saved = session.save(options.save); !saved) return stopped(saved.error());
+    if (const auto saved = session.save(*output); !saved) return stopped(saved.error());
     out(text("To see both runs: orrery-gui {}\n", script::word_text(options.save)));
   }
   if (replay->fails()) return kDoesNotHold;

@@ -5,8 +5,7 @@
 
 #include "base/text.h"
 #include "course/lab_catalog.h"
-#include "platform/files.h"
-#include "platform/user_directories.h"
+#include "platform/output_file.h"
 
 namespace orrery::course {
 
@@ -106,12 +105,10 @@ Result<std::string> make_lab(const std::string& name) {
   const std::string folder = parent + text("{:0>2}-{}", number, name);
   std::string title = name;
   std::ranges::replace(title, '-', ' ');
-  const auto made = platform::make_folder(folder);
-  if (!made) return fail(made.error());
-  const std::string page = text(kText, number, title);
-  const auto page_written = platform::write_file(folder + "/lab.md", page);
-  if (!page_written) return fail(page_written.error());
-  const auto written = platform::write_file(folder + "/scenario.crank", kScript);
+  const auto written = platform::OutputFolder::empty(folder).and_then([&](const auto& fresh) {
+    return fresh.write(
+        {{"lab.md", text(kText, number, title)}, {"scenario.crank", std::string(kScript)}});
+  });
   if (!written) return fail(written.error());
   return folder;
 }

@@ -2,14 +2,10 @@
 
 #include <archive.h>
 #include <archive_entry.h>
-#include <cstdio>
 #include <memory>
+#include <utility>
 
 #include "base/assert.h"
-#include "base/text.h"
-#include "platform/destination.h"
-#include "platform/files.h"
-#include "platform/user_directories.h"
 #include "platform/utf8_locale.h"
 
 namespace orrery::course {
@@ -41,18 +37,23 @@ std::string zip_of(const NamedFiles& files) {
   return out;
 }
 
-Result<void> write_files(const std::string& to, const NamedFiles& files) {
-  if (to.ends_with(".zip")) return platform::write_file(to, zip_of(files));
-  for (const auto& [name, bytes] : files) {
-    const std::string file = text("{}/{}", to, name);
-    auto done = platform::make_folder(platform::folder_of(file));
-    // Feedback may go into a submitted folder, where a link could lead to any of the teacher's files.
-    if (platform::link_target(file) != file || platform::is_stream(file))
-      (void)std::remove(file.c_str());
-    if (done) done = platform::write_file(file, bytes);
-    if (!done) return done;
+Result<FolderOrZip> FolderOrZip::named(const std::string& path, const platform::Consent& consent,
+                                       const std::vector<std::string>& inputs) {
+  FolderOrZip out;
+  if (path.ends_with(".zip")) {
+    auto zip = platform::OutputFile::named(path, ".zip", consent, inputs);
+    if (!zip) return fail(zip.error());
+    out.zip_ = *std::move(zip);
+    return out;
   }
-  return {};
+  auto folder = platform::OutputFolder::named(path, consent);
+  if (!folder) return fail(folder.error());
+  out.folder_ = *std::move(folder);
+  return out;
+}
+
+Result<void> FolderOrZip::write(const NamedFiles& files) const {
+  return folder_ ? folder_->write(files) : zip_.write(zip_of(files));
 }
 
 }  // namespace orrery::course

@@ -1,19 +1,32 @@
 // Writes a zip archive of a few small files. They carry no dates, so that equal files give equal archives.
 #pragma once
 
+#include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "base/result.h"
+#include "platform/output_file.h"
 
 namespace orrery::course {
 
-// Pairs of relative path and contents.
-using NamedFiles = std::vector<std::pair<std::string, std::string>>;
+using platform::NamedFiles;
 
 std::string zip_of(const NamedFiles& files);
-// Writes to a folder, or to an archive if `to` ends in .zip.
-Result<void> write_files(const std::string& to, const NamedFiles& files);
+
+// A folder, or an archive if its name ends in .zip.
+class FolderOrZip {
+ public:
+  static Result<FolderOrZip> named(const std::string& path, const platform::Consent& consent = {},
+                                   const std::vector<std::string>& inputs = {});
+
+  Result<void> write(const NamedFiles& files) const;
+
+ private:
+  FolderOrZip() = default;
+
+  platform::OutputFile zip_;
+  std::optional<platform::OutputFolder> folder_;
+};
 
 }  // namespace orrery::course

@@ -11,6 +11,7 @@
 #include "course/function_grader/toolchain.h"
 #include "debugger/code_outline/probed_copy.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/user_directories.h"
 
@@ -369,7 +370,7 @@ Result<void> compile_for_page(const Sources& sources) {
   const std::string copy = platform::folder_of(sources.program) + sources.name;
   std::string why;
   for (const bool has_probes : {true, false}) {
-    const auto written = platform::write_file(
+    const auto written = platform::write_own_file(
         copy, text("{}{}", kStudentsCode, linked_copy(sources.name, *source, has_probes)));
     if (!written) return written;
     const auto done = platform::run_limited(page_command_for(sources, copy), kCompiling,
@@ -395,8 +396,8 @@ Result<void> compile(const Sources& sources, const std::string& source) {
   const std::string copy = platform::folder_of(sources.program) + sources.name;
   const std::string start =
       text("{}{}{}", kMain, kStudentsCode, sources.is_sanitized ? kSanitizerSettings : "");
-  if (const auto written = platform::write_file(main, start); !written) return written;
-  if (const auto written = platform::write_file(copy, source); !written) return written;
+  if (const auto written = platform::write_own_file(main, start); !written) return written;
+  if (const auto written = platform::write_own_file(copy, source); !written) return written;
   const auto done = platform::run_limited(command_for(sources, *tools, main, copy, includes),
                                           kCompiling, sandbox_paths_of(sources, tools->folders()));
   if (!done) {

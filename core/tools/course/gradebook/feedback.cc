@@ -7,7 +7,6 @@
 #include "base/strings/markup.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/runs/hidden_passwords.h"
 #include "script/runs/run_file.h"
 #include "script/runs/run_in_html.h"
 #include "script/runs/saved_run.h"
@@ -65,15 +64,14 @@ class Moments {
     if (shown_.contains(name)) return text(" <a href=\"#{}\">See it above</a>", name);
     const auto typed = run_to(part, record_.attempt(part, attempt), step);
     if (!typed) return {};
-    const auto run = script::with_hidden_passwords(*typed);
+    const auto run = SharedRun::of(*typed);
     if (!run) return {};
     // The first run gets the plain ID, which is the one that Orrery looks for in a page.
     const std::string id = shown_.empty() ? "orrery-run" : text("orrery-run-{}", shown_.size() + 1);
     shown_.insert(name);
     return text(
         "<details id=\"{}\" data-at=\"{}\"><summary>See it, step {}</summary>\n{}{}</details>",
-        name, step, step, run_html(*run, 4),
-        script::embed_run(script::to_text(script::record(*run)), id));
+        name, step, step, run_html(*run, 4), script::embed_run(script::to_text(run->saved()), id));
   }
 
   bool has_some() const { return !shown_.empty(); }
@@ -112,6 +110,11 @@ std::string living_in(const WebAppSource& living) {
 }
 
 }  // namespace
+
+bool is_feedback_file(std::string_view bytes) {
+  const std::string_view first_rule = kFeedbackStyle.substr(0, kFeedbackStyle.find("details{"));
+  return bytes.contains(first_rule) || bytes.contains(R"(id="core-code")");
+}
 
 std::string feedback_page(const LabProgress& course, const CohortRow& row, const Grade& grade,
                           const LabRecord& record, const WebAppSource& living) {

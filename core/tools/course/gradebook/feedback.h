@@ -5,6 +5,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "course/grade.h"
 #include "course/gradebook/class_table.h"
@@ -22,5 +23,8 @@ struct WebAppSource {
 // `row` is the student's row in the class table. `grade` is the lab record's grade, empty if there is no record.
 std::string feedback_page(const LabProgress& course, const CohortRow& row, const Grade& grade,
                           const LabRecord& record, const WebAppSource& living = {});
+
+// Recognizes such a page, and the copy of the web app that goes beside the pages. A new grading supersedes both.
+bool is_feedback_file(std::string_view bytes);
 
 }  // namespace orrery::course

@@ -18,6 +18,7 @@
 #include "platform/archive/unpack.h"
 #include "platform/destination.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/real_path.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
@@ -425,8 +426,7 @@ void assemble_program(Owned& owned, Download& download) {
       name = without_upload_number(name);
     }
     const std::string copy = text("{}/{}", program.source, name);
-    std::error_code error;
-    if (!std::filesystem::copy_file(one.source, copy, error)) continue;
+    if (platform::folder_exists(one.source) || !platform::copy_to_own(one.source, copy)) continue;
     restore_executable(copy);
     // It is part of the program, so it needs no remark.
     if (one.kind != WorkKind::Record || !one.has_work) one.file.path.clear();

@@ -6,7 +6,7 @@ orrery_library(confirm
     real_calls.cc go_test.cc go_conditions.cc go_helpers.cc go_requests.cc go_loops.cc real_session.cc port_range.cc
     timed_faults.cc member_log.cc real_client.cc real_endpoints.cc setup_check.cc cluster_pacer.cc
   USES base proto disk server client sim console platform bug_catalog net net_json net_server net_live net_client
-    mirror)
+    mirror anonymize)
 file(READ go_test_cluster.go.in go_test_cluster)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS go_test_cluster.go.in)
 configure_file(go_test_cluster.h.in ${PROJECT_BINARY_DIR}/generated/go_test_cluster.h @ONLY)

@@ -8,6 +8,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/print.h"
 #include "platform/system_calls.h"
 #include "platform/temp_directory.h"
@@ -57,7 +58,7 @@ Result<void> install_from_conda(const std::string& release, const std::string& f
                      release, own_binary_advice(release)));
   }
   const std::string cache = platform::folder_of(folder);
-  if (auto made = platform::make_folder(cache); !made) return made;
+  if (auto made = platform::make_own_folder(cache); !made) return made;
   const platform::TempDirectory work(cache);
   if (work.folder().empty()) return platform::failed("write in", cache);
   platform::err(
@@ -77,9 +78,8 @@ Result<void> install_from_conda(const std::string& release, const std::string& f
                                         own_binary_advice(release), printed));
   }
   // Go programs need nothing else of their environment. Another `confirm` may have been quicker.
-  const bool is_moved = ::rename((prefix + "/bin").c_str(), folder.c_str()) == 0;
-  if (is_moved || platform::file_exists(folder + "/etcd")) return {};
-  return platform::failed("write", folder);
+  const auto moved = platform::move_own(prefix + "/bin", folder);
+  return platform::file_exists(folder + "/etcd") ? Result<void>() : moved;
 }
 
 }  // namespace orrery::real_etcd

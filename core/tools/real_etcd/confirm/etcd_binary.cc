@@ -8,6 +8,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/print.h"
 #include "platform/system_calls.h"
 #include "platform/temp_directory.h"
@@ -67,7 +68,7 @@ std::vector<std::string> gofail_enable(const std::string& module_folder) {
 // gofail rewrites comments into code, so it works on a copy of the module.
 Result<void> build_release(const std::string& release, const std::string& work) {
   const std::string module(kServerModule);
-  auto done = platform::write_file(work + "/main.go", kMainSource);
+  auto done = platform::write_own_file(work + "/main.go", kMainSource);
   if (!done) return done;
   done = run_each({{"go", "mod", "init", "failing"},
                    {"go", "get", module + "@" + release, "go.etcd.io/gofail@v0.2.0"},
@@ -105,9 +106,7 @@ bool is_go_module(const std::string& release) {
 }
 
 std::string cached_path(const std::string& program, const std::string& release) {
-  std::string cache = platform::variable("XDG_CACHE_HOME");
-  if (cache.empty()) cache = platform::variable("HOME") + "/.cache";
-  const std::string folder = std::filesystem::absolute(cache + "/orrery/etcd");
+  const std::string folder = std::filesystem::absolute(platform::cache_home() + "/orrery/etcd");
   if (!is_go_module(release)) return text("{}/conda-{}/{}", folder, release, program);
   return text("{}/{}-{}{}", folder, program, release,
               program == "etcd" ? "-" + failpoints_checksum() : "");
@@ -134,17 +133,15 @@ Result<std::string> cached_release(const std::string& program, const std::string
     const auto installed = install_from_conda(release, std::filesystem::path(binary).parent_path());
     return installed ? Result<std::string>(binary) : fail(installed.error());
   }
-  auto done = platform::make_folder(folder);
+  auto done = platform::make_own_folder(folder);
   if (!done) return fail(done.error());
   platform::err(text("orrery: building {} {}{} in {}; this takes a few minutes\n", program, release,
                      is_server ? " with failpoints" : "", folder));
   const platform::TempDirectory work(folder);
   if (work.folder().empty()) return platform::failed("write in", folder);
   done = (is_server ? build_release : build_etcdutl)(release, work.folder());
+  if (done) done = platform::move_own(work.folder() + "/" + program, binary);
   if (!done) return fail(done.error());
-  if (::rename((work.folder() + "/" + program).c_str(), binary.c_str()) != 0) {
-    return platform::failed("write", binary);
-  }
   return binary;
 }
 

@@ -7,6 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 
 namespace orrery::real_etcd {
 namespace {
@@ -133,13 +134,13 @@ Result<bool> apply_source_edit(const std::string& module_folder, const SourceEdi
   }
   if (!is_changed) return false;
   const platform::FileWriteOptions unsynced{.is_private = false, .is_synced = false};
-  auto written = platform::write_file(file, edited, unsynced);
+  auto written = platform::write_own_file(file, edited, unsynced);
   if (!written) return fail(written.error());
   if (!edit.is_failpoint) return true;
   const std::filesystem::path package = file.parent_path();
   const auto source_of = edit.returns_error ? error_failpoint_source : gate_source;
-  written = platform::write_file(package / text("{}.go", edit.name),
-                                 source_of(package.filename(), edit.name), unsynced);
+  written = platform::write_own_file(package / text("{}.go", edit.name),
+                                     source_of(package.filename(), edit.name), unsynced);
   if (!written) return fail(written.error());
   return true;
 }

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "compat/release.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 
 namespace orrery::real_etcd {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 // The key need not be secret, since the members hold only the script's data, and the script has their passwords.
 Result<std::string> with_jwt_key(const std::string& flag, const std::string& scratch) {
   const std::string key = scratch + "/jwt.key";
-  const auto written = platform::write_file(key, "orrery-confirm");
+  const auto written = platform::write_own_file(key, "orrery-confirm");
   if (!written) return fail(written.error());
   return text("{},sign-method=HS256,priv-key={}", flag, key);
 }

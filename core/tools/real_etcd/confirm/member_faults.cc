@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "real_etcd/confirm/real_member.h"
 
 namespace orrery::real_etcd {
@@ -79,7 +80,7 @@ Result<void> flip_stored_value(const std::string& path, const script::StoredValu
     char& byte = (*file)[at + value.last_byte];
     byte = static_cast<char>(byte ^ 1);
   }
-  return platform::write_file(path, *file);
+  return platform::write_own_file(path, *file);
 }
 
 RealFaults real_truncation(const server::Member& before, const sim::TruncateFile& cut,
@@ -116,10 +117,7 @@ Result<void> truncate_real_file(const std::string& data_dir, const real::RealTru
   if (cut.bytes > size) {
     return fail(Errc::Unavailable, text("the real member's file has only {} bytes", size));
   }
-  std::error_code error;
-  std::filesystem::resize_file(path, cut.is_from_end ? size - cut.bytes : cut.bytes, error);
-  if (error) return platform::failed("truncate", path);
-  return {};
+  return platform::truncate_own(path, cut.is_from_end ? size - cut.bytes : cut.bytes);
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "platform/appended_file.h"
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
@@ -45,9 +46,8 @@ std::vector<char*> environment_with(const std::vector<std::string>& variables) {
 }  // namespace
 
 Result<platform::Child> launch(const Launch& what) {
-  const platform::Descriptor log(
-      ::open(what.log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644));
-  if (!log.is_open()) return platform::failed("write", what.log);
+  const auto log = platform::AppendedFile::open(what.log);
+  if (!log) return fail(log.error());
   const platform::Descriptor nothing(::open("/dev/null", O_RDONLY | O_CLOEXEC));
   std::vector<std::string> variables = what.variables;
 #if defined(__aarch64__)
@@ -60,7 +60,8 @@ Result<platform::Child> launch(const Launch& what) {
     environ = environment.data();
     return ::setpgid(0, 0) == 0 && platform::end_with_parent(parent) &&
            ::dup2(nothing.number(), STDIN_FILENO) >= 0 &&
-           ::dup2(log.number(), STDOUT_FILENO) >= 0 && ::dup2(log.number(), STDERR_FILENO) >= 0 &&
+           ::dup2(log->descriptor(), STDOUT_FILENO) >= 0 &&
+           ::dup2(log->descriptor(), STDERR_FILENO) >= 0 &&
            (what.folder.empty() || ::chdir(what.folder.c_str()) == 0);
   });
 }

@@ -12,6 +12,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/data_dir.h"
+#include "platform/own_files.h"
 #include "platform/system_layer.h"
 #include "real_etcd/confirm/processes.h"
 #include "script/console/show/etcd_assertions.h"
@@ -157,8 +158,7 @@ std::string RealMember::data_dir() const {
 }
 
 void RealMember::erase_data() const {
-  std::error_code ignored;
-  std::filesystem::remove_all(data_dir(), ignored);
+  (void)platform::remove_own(data_dir());
 }
 
 // etcd makes this check only at the end of a clean shutdown. Here it also follows a kill and a panic.

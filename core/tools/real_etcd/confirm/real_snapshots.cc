@@ -5,6 +5,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "proto/codec.h"
 #include "proto/rpc/maintenance_messages.h"
 #include "real_etcd/confirm/processes.h"
@@ -20,7 +21,7 @@ Result<void> save_real_snapshot(net::GrpcClientStream& stream, const std::string
     all += part->blob.view();
   }
   const auto& ending = stream.ending();
-  if (ending && ending->code == 0) return platform::write_file(file, all);
+  if (ending && ending->code == 0) return platform::write_own_file(file, all);
   return fail(Errc::Unavailable,
               "the real etcd member did not send its snapshot for `snapshot save`: " +
                   (ending ? ending->message : "no response"));

@@ -6,13 +6,13 @@
 #include <ranges>
 #include <set>
 
+#include "anonymize/anonymize_command.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/print.h"
 #include "real_etcd/confirm/setup_check.h"
 #include "script/console/show/known_messages.h"
-#include "script/runs/hidden_passwords.h"
 
 namespace orrery::real_etcd {
 namespace {
@@ -182,7 +182,7 @@ std::string summary_markdown(const script::Script& script, const ConfirmPlan& pl
     const std::vector<std::string> flags(argv.begin() + 1, argv.end());
     page += list_section(text("etcd {} with `{}`", series.version, joined(flags, " ")), runs);
   }
-  return page + text("### Script\n\n````\n{}````\n", script::with_hidden_passwords(script));
+  return page + text("### Script\n\n````\n{}````\n", anonymize::without_secrets(script));
 }
 
 }  // namespace orrery::real_etcd

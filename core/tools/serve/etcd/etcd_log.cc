@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <ctime>
-#include <fstream>
 #include <optional>
 
 #include "base/strings/ascii.h"
 #include "base/text.h"
+#include "platform/appended_file.h"
 #include "platform/print.h"
 
 namespace orrery::etcd {
@@ -53,7 +53,7 @@ void write_to(const std::string& output, const std::string& line) {
   if (output == "stdout") return platform::out(line);
   const bool is_standard = output == "default" || output == "stderr" || output == "systemd/journal";
   if (is_standard) return platform::err(line);
-  std::ofstream(output, std::ios::app) << line;
+  if (auto file = platform::AppendedFile::open(output)) (void)file->append(line);
 }
 
 }  // namespace

@@ -2,13 +2,12 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <fcntl.h>
 #include <vector>
 
 #include <nlohmann/json.hpp>
 
 #include "base/text.h"
-#include "platform/file_descriptor.h"
+#include "platform/appended_file.h"
 #include "serve/api/go_formatting.h"
 #include "serve/etcd/etcd_log.h"
 
@@ -100,10 +99,8 @@ Result<void> check_rotation(const EtcdOptions& options, const std::vector<std::s
 Result<void> check_files(const std::vector<std::string>& outputs, Version version) {
   for (const std::string& output : outputs) {
     if (!is_file(output)) continue;
-    constexpr int kMode = 0644;
-    const platform::Descriptor file(
-        ::open(output.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, kMode));
-    if (file.is_open()) continue;
+    const auto file = platform::AppendedFile::open(output);
+    if (file) continue;
     const std::string why = net::go_error(errno);
     const std::string_view cannot = version == Version::V3_5 ? "couldn't open" : "open";
     return etcd_says(text("{} sink {}: open {}: {}", cannot, quoted(output), output, why));

@@ -1,9 +1,8 @@
 #include "serve/server/defrag_space.h"
 
-#include <filesystem>
-
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 
 namespace orrery::net {
 namespace {
@@ -56,9 +55,10 @@ void submit_within_free_space(LiveWorld& live, const std::vector<RpcEvent>& even
 
 void remove_defrag_leftovers(const std::string& data_dir) {
   const std::string folder = data_dir + "/member/snap";
+  const platform::OwnedFolder owned(folder);
   for (const std::string& name : platform::names_in(folder)) {
-    std::error_code ignored;  // one that stays does no harm
-    if (name.starts_with("db.tmp")) std::filesystem::remove(text("{}/{}", folder, name), ignored);
+    // One that stays does no harm.
+    if (name.starts_with("db.tmp")) (void)platform::remove_own(text("{}/{}", folder, name));
   }
 }
 

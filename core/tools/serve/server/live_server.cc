@@ -9,6 +9,8 @@
 #include "datadir/member_identity.h"
 #include "datadir/v2_content.h"
 #include "platform/data_dir.h"
+#include "platform/own_data_dir.h"
+#include "platform/own_files.h"
 #include "platform/parent_process.h"
 #include "real_etcd/diagnose/directory_scan.h"
 #include "serve/server/defrag_space.h"
@@ -93,9 +95,9 @@ Result<void> LiveServer::open_mirrors(const LiveServerOptions& options) {
 
 Result<void> LiveServer::open_record(const LiveServerOptions& options) {
   if (options.record.empty()) return {};
-  auto record = RecordFile::open(options.record);
+  auto record = platform::AppendedFile::create_recording(options.record);
   if (!record) return fail(Errc::InvalidArgument, record.error().detail);
-  record_ = std::move(*record);
+  record_ = std::make_unique<platform::AppendedFile>(*std::move(record));
   on_record_lost_ = options.on_record_lost;
   return {};
 }
@@ -191,7 +193,8 @@ Result<void> LiveServer::load_disk(std::uint32_t no, bool goes_on_alone) {
     const auto left =
         datadir::force_new_cluster(*disk, diagnose::directory_scan("", *disk).store.applied);
     if (!left) return fail(left.error());
-    auto written = platform::replace_data_dir(*disk, mirror.folder());
+    const platform::OwnedFolder data_dir(mirror.folder());
+    auto written = platform::replace_own_data_dir(*disk, mirror.folder());
     if (!written) return written;
   }
   const auto installed = live_->act(sim::Install{.member = no, .archive = datadir::Archive(*disk)});
@@ -335,7 +338,7 @@ void LiveServer::close_members() {
 
 void LiveServer::write_record() {
   if (record_ == nullptr) return;
-  const auto done = record_->write(live_->take_recording());
+  const auto done = record_->append(live_->take_recording());
   if (done) return;
   record_.reset();
   if (on_record_lost_) on_record_lost_(done.error());
@@ -343,7 +346,7 @@ void LiveServer::write_record() {
 
 void LiveServer::end_record() {
   write_record();
-  if (record_ != nullptr) (void)record_->write(live_->output_tail());
+  if (record_ != nullptr) (void)record_->append(live_->output_tail());
 }
 
 void LiveServer::post(Task task) {

@@ -20,13 +20,13 @@
 #include <vector>
 
 #include "base/result.h"
+#include "platform/appended_file.h"
 #include "platform/disk_mirror/disk_mirror.h"
 #include "serve/peer/cluster_view.h"
 #include "serve/server/dispatcher.h"
 #include "serve/server/endpoints.h"
 #include "serve/server/live_world.h"
 #include "serve/server/remote_members.h"
-#include "serve/server/run_recording_file.h"
 #include "sim/timeline.h"
 
 namespace orrery::net {
@@ -44,7 +44,7 @@ struct LiveServerOptions {
   GrpcOptions grpc;
   std::shared_ptr<const TokenKey> token_key;  // null = clients use the simulator's tokens
   bool recording = false;
-  // The file to which the run is written as it happens (run_recording_file.h). Empty for none.
+  // The file to which the run is written as it happens. Empty for none.
   std::string record = {};
   // Called when the record can no longer be written. The members continue without it.
   std::function<void(const Error&)> on_record_lost = {};
@@ -162,7 +162,7 @@ class LiveServer {
   Dispatcher dispatcher_{endpoints_};
   std::unique_ptr<RemoteMembers> outside_;  // null if no member is remote
   std::string why_alone_;
-  std::unique_ptr<RecordFile> record_;  // null = none
+  std::unique_ptr<platform::AppendedFile> record_;  // null = none
   std::function<void(const Error&)> on_record_lost_;
   std::function<void(Index)> on_snapshot_;
   std::map<std::uint32_t, Index> snapshots_;  // the last snapshot reported, by member

@@ -4,7 +4,7 @@
 #include "datadir/paths.h"
 #include "datadir/restore.h"
 #include "platform/files.h"
-#include "platform/user_directories.h"
+#include "platform/own_files.h"
 #include "real_etcd/diagnose/directory_scan.h"
 
 namespace orrery::net {
@@ -13,13 +13,12 @@ namespace {
 
 // The WAL is written last, so an interrupted attempt changes nothing and is repeated at the next start.
 Result<void> write_files(const disk::Disk& disk, const std::string& folder) {
+  const platform::OwnedFolder data_dir(folder);
   for (const std::string& path : disk.paths()) {
     const auto bytes = disk.read_all(path);
     if (!bytes) return fail(bytes.error());
     const std::string full = text("{}/{}", folder, path);
-    if (const auto made = platform::make_folder(full.substr(0, full.rfind('/'))); !made)
-      return made;
-    if (const auto done = platform::write_file(full, *bytes); !done) return done;
+    if (const auto done = platform::write_own_file(full, *bytes); !done) return done;
   }
   return {};
 }

@@ -1,7 +1,5 @@
 #include "serve/tls/self_signed.h"
 
-#include <fcntl.h>
-#include <filesystem>
 #include <memory>
 #include <system_error>
 #include <utility>
@@ -13,8 +11,8 @@
 #include <openssl/x509v3.h>
 
 #include "base/text.h"
-#include "platform/file_descriptor.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "serve/tls/openssl_values.h"
 #include "serve/transport/sockets.h"
 
@@ -71,21 +69,13 @@ std::string written(const Bio& bio) {
   return {bytes, static_cast<std::size_t>(size)};
 }
 
-// Restrict the file's mode before writing the secret; write_file preserves the mode.
-Result<void> write_secret(const std::string& path, const std::string& bytes) {
-  constexpr mode_t kOwner = 0600;
-  const platform::Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, kOwner));
-  return platform::write_file(path, bytes);
-}
-
 }  // namespace
 
 Result<SelfSigned> self_signed(const std::string& folder, const std::vector<std::string>& hosts,
                                std::uint32_t years) {
   SelfSigned out{.cert_file = folder + "/cert.pem", .key_file = folder + "/key.pem"};
   if (platform::file_exists(out.cert_file) && platform::file_exists(out.key_file)) return out;
-  std::error_code error;
-  std::filesystem::create_directories(folder, error);
+  const platform::OwnedFolder fixtures(folder);
   const Pkey key(::EVP_EC_gen("P-521"));
   const Certificate certificate =
       key == nullptr ? nullptr : certificate_of(key.get(), hosts, years);
@@ -101,9 +91,9 @@ Result<SelfSigned> self_signed(const std::string& folder, const std::vector<std:
     return fail(Errc::Unmapped, text("cannot create a self-signed certificate: {}",
                                      why == nullptr ? "unknown error" : why));
   }
-  const auto kept = write_secret(out.key_file, written(secret));
+  const auto kept = platform::write_own_file(out.key_file, written(secret), {.is_private = true});
   if (!kept) return fail(kept.error());
-  const auto write_result = platform::write_file(out.cert_file, written(shown));
+  const auto write_result = platform::write_own_file(out.cert_file, written(shown));
   if (!write_result) return fail(write_result.error());
   return out;
 }

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "platform/own_files.h"
 #include "platform/system_layer.h"
 #include "serve/api/go_formatting.h"
 #include "serve/transport/sockets.h"
@@ -64,7 +65,7 @@ Result<platform::Descriptor> open_listener(const SocketName& name, const std::st
 Result<platform::Descriptor> open_file_listener(const std::string& path) {
   const auto name = file_socket(path);
   if (!name) return cannot_listen("unix " + path, "name too long");
-  ::unlink(path.c_str());
+  platform::remove_socket(path);
   return open_listener(*name, "unix " + path);
 }
 
@@ -147,7 +148,7 @@ Result<std::unique_ptr<Acceptor>> Acceptor::listen(const std::string& host, std:
 
 Acceptor::~Acceptor() {
   stop();
-  if (host_.starts_with(kFilePrefix)) ::unlink(host_.substr(kFilePrefix.size()).c_str());
+  if (host_.starts_with(kFilePrefix)) platform::remove_socket(host_.substr(kFilePrefix.size()));
 }
 
 void Acceptor::start(Handlers handlers) {

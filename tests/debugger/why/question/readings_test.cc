@@ -252,19 +252,14 @@ TEST(WhyNot, RefusesQuantifiersWithTooManyCases) {
 
 // -- users' text
 
-TEST(WhyText, ControlCharactersAreEscapedAndTheReportsScriptStillWritesThem) {
+TEST(WhyText, ControlCharactersAreEscaped) {
   ExplainedRun run(R"(put k "\u202eabc\u009b31m")");
   const std::string step = text("why {}", run.why("key k").links.front().step);
-  for (const std::string& line :
-       {std::string("why key k"), std::string("why key k --report"), step}) {
+  for (const std::string& line : {std::string("why key k"), step}) {
     EXPECT_THAT(run.run(line), AllOf(HasSubstr("u202e"), Not(HasSubstr("\xe2\x80\xae")),
                                      Not(HasSubstr("\xc2\x9b"))))
         << line;
   }
-  const std::string report = run.run("why key k --report");
-  const std::size_t put = report.rfind("\nput k ") + 1;
-  ExplainedRun again(report.substr(put, report.find('\n', put) - put));
-  EXPECT_EQ(again.run("get k"), run.run("get k"));
 }
 
 }  // namespace

@@ -194,7 +194,7 @@ TEST(Zip, FilesRoundTripThroughAnArchiveWithUtf8Names) {
   const NamedFiles files{{"lab.md", "# Lab 1"}, {"J\u00f6rg/vote.cc", "int one();"}, {"empty", ""}};
   const platform::TempDirectory scratch;
   const std::string zip = scratch.folder() + "/lab.zip";
-  ASSERT_TRUE(write_files(zip, files));
+  ASSERT_TRUE(FolderOrZip::named(zip)->write(files));
 
   const auto unpacked = platform::unpack(zip);
 
@@ -243,11 +243,11 @@ TEST_F(Author, AProgressFileKeepsEveryLabAndIsRenamedWhenDamaged) {
   EXPECT_TRUE(back->part(1).is_reached());
   EXPECT_TRUE(back->commands_of(0).empty());
 
-  ASSERT_TRUE(platform::write_file("course.json", "{\"first 1 li"));
+  ASSERT_TRUE(platform::write_file("course.json", "{\"first 1 lines\": \"p"));
   EXPECT_FALSE(LabRecord::open("course.json", "first"));
   EXPECT_TRUE(LabRecord::open_own("course.json", "first", output));
   EXPECT_NE(output.find("course.json.damaged"), std::string::npos) << output;
-  EXPECT_EQ(*platform::read_file("course.json.damaged"), "{\"first 1 li");
+  EXPECT_EQ(*platform::read_file("course.json.damaged"), "{\"first 1 lines\": \"p");
 }
 
 TEST(Cohort, StudentTextIsEscapedInCsvAndHtmlReports) {

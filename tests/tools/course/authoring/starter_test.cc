@@ -25,7 +25,7 @@ class StudentCopy : public testing::TestWithParam<int> {};
 TEST_P(StudentCopy, HasTheSameClustersAndQuestionsButNoAnswers) {
   const Lab lab = find_lab(std::to_string(GetParam()), labs_in(ORRERY_SOURCE_DIR "/labs")).value();
   const platform::TempDirectory scratch;
-  ASSERT_TRUE(write_files(scratch.folder(), starter_of(lab, "").value()));
+  ASSERT_TRUE(FolderOrZip::named(scratch.folder())->write(starter_of(lab, "").value()));
   TaskStarts copy(LabProgress::open(scratch.folder()).value());
   TaskStarts original(LabProgress::open(lab.folder).value());
 

@@ -168,6 +168,8 @@ constexpr std::array kWhyFlags{
     FlagRow{"json", '\0', "", "", "print the answer as JSON"},
     FlagRow{"report", '\0', "", "",
             "print the answer as a Markdown report, with a script that reproduces the run"},
+    FlagRow{"real-data", '\0', "", "",
+            "keep a real cluster's keys, values and names in the report"},
 };
 
 constexpr std::array kLookCommands{

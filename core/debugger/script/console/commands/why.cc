@@ -15,10 +15,9 @@
 #include "script/console/debugger/question_reading.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
+#include "script/console/syntax/command_table.h"
 #include "script/labs/hidden_rule.h"
 #include "script/requests/client_submission.h"
-#include "script/runs/hidden_passwords.h"
-#include "script/runs/run_file.h"
 #include "sim/world_lookups.h"
 #include "trace/result/client_harm.h"
 #include "why/answer_chain.h"
@@ -162,12 +161,6 @@ Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& ans
   if (!answer) return fail(answer.error());
   if (format == AnswerFormat::Json) {
     on.print(with_readings(explain::to_json(*answer), readings));
-  } else if (format == AnswerFormat::Report) {
-    // A lab's script would name the rule that it hides.
-    const auto run = with_hidden_passwords(on.timeline());
-    const std::string script =
-        on.in_lab() || !run ? "" : run_as_script(*run, on.progress_callback());
-    on.say_prose(Piece::Wording::Free, explain::to_markdown(*answer, script));
   } else {
     std::string out = format == AnswerFormat::Details ? explain::to_text(*answer)
                                                       : explain::to_brief_text(*answer);
@@ -207,7 +200,7 @@ Result<void> why_step(Interpreter& on, std::size_t step, AnswerFormat format) {
   }
   auto question = explain::ask_why(on.timeline(), explain::StepTopic{step}, on.progress_callback());
   if (!question) return fail(question.error());
-  if (format == AnswerFormat::Json || format == AnswerFormat::Report)
+  if (format == AnswerFormat::Json)
     return print_answer(on, tested_answer(on, *std::move(question)), format);
   const sim::World before = on.world_at(step - 1);
   const sim::Action action = on.timeline().action_before(step);
@@ -295,6 +288,13 @@ Result<AnswerFormat> take_format(std::string& words, const Arguments& arguments)
   return has_details ? AnswerFormat::Details : AnswerFormat::Text;
 }
 
+bool take_real_data_flag(std::string& words, const Arguments& arguments) {
+  constexpr std::string_view kFlag = " --real-data";
+  const std::size_t at = words.rfind(kFlag);
+  if (at != std::string::npos) words.erase(at, kFlag.size());
+  return at != std::string::npos || arguments.is_on("--real-data");
+}
+
 // The commands of the run after this position, as text.
 std::set<std::string> commands_after(const sim::Timeline& run, std::size_t position) {
   std::set<std::string> out;
@@ -368,10 +368,34 @@ explain::WhyOptions why_options(const Interpreter& run) {
           .scenario = run.scenario_replays()};
 }
 
+ReportRequest report_request(const Arguments& arguments) {
+  ReportRequest out{arguments.text("QUESTION")};
+  out.has_real_data = take_real_data_flag(out.question, arguments);
+  (void)take_format(out.question, arguments);
+  return out;
+}
+
+Result<explain::WhyAnswer> answer_to(Interpreter& on, const std::string& words) {
+  const auto step = words.empty() ? on.timeline().position() : whole_number<std::size_t>(words);
+  if (step) return answer_about(on, explain::StepTopic{*step});
+  const auto readings = read_question(on, words, on.progress_callback());
+  if (!readings) return fail(readings.error());
+  if (readings->fit != explain::Readings::Fit::Nothing && readings->is_sure())
+    return answer_about(on, readings->all.front().topic);
+  return fail(Errc::NotFound, text("a report needs one question, and {} is none. It can answer:{}",
+                                   excerpt(words), with_escapes(reading_lines(readings->all))));
+}
+
 Result<void> why_command(Interpreter& on, const Arguments& arguments) {
   std::string words = arguments.text("QUESTION");
+  const bool has_real_data = take_real_data_flag(words, arguments);
   const auto format = take_format(words, arguments);
   if (!format) return fail(format.error());
+  if (*format == AnswerFormat::Report) {
+    on.demand(AskScenario{{.row = find_command("why"), .arguments = arguments}});
+    return {};
+  }
+  if (has_real_data) return fail(Errc::InvalidArgument, "--real-data needs --report");
   if (const auto step = whole_number<std::size_t>(words)) return why_step(on, *step, *format);
   if (!words.empty()) return why_question(on, words, *format);
   if (on.timeline().position() > 0) return why_step(on, on.timeline().position(), *format);

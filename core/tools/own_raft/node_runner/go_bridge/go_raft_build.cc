@@ -1,7 +1,5 @@
 #include "own_raft/node_runner/go_bridge/go_raft_build.h"
 
-#include <cstdio>
-#include <fcntl.h>
 #include <filesystem>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -10,8 +8,10 @@
 #include "base/json.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "platform/appended_file.h"
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
+#include "platform/own_files.h"
 #include "platform/sandbox/child_process.h"
 #include "platform/system_calls.h"
 #include "platform/temp_directory.h"
@@ -32,12 +32,15 @@ Result<ToolOutput> run_go_tool(const std::vector<std::string>& argv, const std::
                                const ProgressCallback& progress_callback = {}) {
   const std::string out_file = scratch + "/out";
   const std::string err_file = scratch + "/err";
-  constexpr int kFlags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC;
-  const platform::Descriptor out(::open(out_file.c_str(), kFlags, 0600));
-  const platform::Descriptor err(::open(err_file.c_str(), kFlags, 0600));
-  if (!out.is_open() || !err.is_open()) return platform::failed("write in", scratch);
+  const auto fresh = [](const std::string& file) {
+    return platform::remove_own(file).and_then([&] { return platform::AppendedFile::open(file); });
+  };
+  const auto out = fresh(out_file);
+  const auto err = fresh(err_file);
+  if (!out || !err) return fail(out ? err.error() : out.error());
   auto child = platform::Child::start(argv, [&] {
-    return ::dup2(out.number(), STDOUT_FILENO) >= 0 && ::dup2(err.number(), STDERR_FILENO) >= 0;
+    return ::dup2(out->descriptor(), STDOUT_FILENO) >= 0 &&
+           ::dup2(err->descriptor(), STDERR_FILENO) >= 0;
   });
   if (!child) return fail(child.error());
   constexpr useconds_t kPollMicros = 10'000;
@@ -96,7 +99,7 @@ Result<std::string> built_bridge(const std::string& cache, const std::string& sc
                      built->err));
   }
   // Another process may be building it too, so it appears under its name only when it is whole.
-  if (std::rename(fresh.c_str(), bridge.c_str()) != 0) return platform::failed("write", bridge);
+  if (const auto moved = platform::move_own(fresh, bridge); !moved) return fail(moved.error());
   return bridge;
 }
 
@@ -118,7 +121,7 @@ Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft
   std::error_code ignored;
   const std::string cache =
       std::filesystem::absolute(platform::cache_home() + "/orrery/go-raft", ignored);
-  if (const auto made = platform::make_folder(cache); !made) return fail(made.error());
+  if (const auto made = platform::make_own_folder(cache); !made) return fail(made.error());
   const platform::TempDirectory scratch(cache);
   if (scratch.folder().empty()) return platform::failed("write in", cache);
   const auto bridge = built_bridge(cache, scratch.folder(), progress_callback);

@@ -24,7 +24,7 @@ from checks import Checks, functions
 from classroom import Classroom
 from kept import FUNCTIONS, RECORD, read_json, write_whole
 from members import languages, vetted
-from notebook import Notebook, read_lines
+from notebook import Notebook
 from portfolio import Portfolio
 from results import Results
 from roster import Roster, Student, Trouble
@@ -32,6 +32,7 @@ from tiles import place_words, tile
 from versions import version_in
 
 FOR_EVERYONE = "for-everyone.json"
+OFFERED = "offered.json"  # the teacher's run, as their page has prepared it for others
 WITHHELD = "A graded class does not serve this page, because it shows solutions of the labs."
 LOOKS = 10  # seconds since the teacher's page has asked last
 
@@ -154,6 +155,7 @@ class Living(Classroom):
         student = self.owner(request)
         versions = self.portfolio(student).versions
         who = {"owner": student.owner, "id": self.portfolio(student).id_of(student), "shown": self.notebook(student).shown}
+        who["broadcasts"] = student.seat == 0
         code = {"functions": functions(), "languages": languages(), "best": read_json(self.roster.home(student) / FUNCTIONS)}
         work = {"work": versions.since(None, set()), "since": versions.mark}
         return web.json_response({**who, **code, **work, "site": self._fingerprint, "visit": self._visit_for(student)})
@@ -176,6 +178,8 @@ class Living(Classroom):
         out: dict[str, Any] = {"work": news, "since": portfolio.versions.mark, "refused": refused}
         try:
             out["have"] = notebook.take(said)
+            if student.seat == 0 and out["have"] >= 0 and isinstance(said.get("offered"), dict):
+                write_whole(self.roster.folder / OFFERED, json.dumps(said["offered"]))
         except Trouble as trouble:
             out["trouble"] = str(trouble)
         if has_acted:
@@ -240,11 +244,14 @@ class Living(Classroom):
         """Everyone who is here sees the teacher's run. Each one's own stays as it is."""
         self.check_teacher(request)
         own = self.notebook(self.roster.teacher)
-        if not place_words(own.shown):
+        offered = read_json(self.roster.folder / OFFERED)
+        if not place_words(own.shown) or not offered:
             raise Trouble(
                 "Open a lab or a cluster in your own window first: its run is what the students will see."
             )
-        lines = read_lines(own.home)
+        if not isinstance(offered.get("run"), str):
+            raise Trouble(str(offered.get("trouble")))
+        lines = [{}, {"ask": "keep", "files": {"teacher.orrery": offered["run"]}}, "load teacher.orrery"]
         self._visit = {"id": secrets.token_hex(8), "lines": lines}
         write_whole(self.roster.folder / FOR_EVERYONE, json.dumps(self._visit))
         now = time.time()

@@ -232,7 +232,7 @@ class Teaching(Case):
         self.assertEqual(news["students"][0]["members"][0]["cut"], [2])
         self.assertIn("Crashes and partitions", news["titles"]["crash-and-cut"])
 
-    async def test_everyone_who_is_here_gets_the_teachers_lines(self):
+    async def test_everyone_who_is_here_gets_the_teachers_prepared_run(self):
         anna = await self.come("Anna")
         await self.come("Ben")
         self.assertEqual([one["words"] for one in await self.tiles()], ["not here"] * 2)
@@ -243,14 +243,14 @@ class Teaching(Case):
         await self.say(own, 0, ["cluster 5"], shown={"start": True})
         self.assertEqual((await self.web.post(f"{self.teacher}/gather")).status, 503)
         await self.say(
-            own, 1, ["crash n1"], shown={"members": [{"is": "x", "term": 1}]}
+            own, 1, ["crash n1"], shown={"members": [{"is": "x", "term": 1}]}, offered={"run": "the copy"}
         )
         answer = await self.web.post(f"{self.teacher}/gather")
         self.assertEqual(await answer.json(), {"gathered": 1})
         after = (await self.say(anna, 2, []))["visit"]
         self.assertNotEqual(after, before)
         visit = await (await self.web.get(f"{anna}visit")).json()
-        self.assertEqual(visit["lines"][1:], ["cluster 5", "crash n1"])
+        self.assertEqual(visit["lines"][1:], [{"ask": "keep", "files": {"teacher.orrery": "the copy"}}, "load teacher.orrery"])
         self.assertEqual(await self.lines(), [LAB, "put a 1"])
         self.assertIsNone((await self.kept(own))["visit"])
 

@@ -130,7 +130,7 @@ class History {
     broadcast: async (tab) => {
       const [teacher, record] = await this.workAs(`${this.lesson.teacher}0/`, tab.computer);
       const lines = [{ ask: 'lab', do: 'open', lab: kLab, record }];
-      await teacher.sync('', { chapter: `${this.seed}-${this.log.length}`, from: 0, lines, shown: { lab: kLab, part: 1 } });
+      await teacher.sync('', { chapter: `${this.seed}-${this.log.length}`, from: 0, lines, offered: { run: 'a run' }, shown: { lab: kLab, part: 1 } });
       await post(`${this.lesson.teacher}gather`);
       await this.classEvents.sync(tab);
     },

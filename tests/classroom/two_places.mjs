@@ -348,9 +348,11 @@ for (const flag of ['--no-graded', '--graded']) {
 
     await post(`${lesson.teacher}gather`);
     await shows('#visit-bar', "your teacher's run");
-    await shows('#goal', 'Task complete');
     await picture('broadcast');
-    await solve(2);
+    const sent = JSON.stringify(await (await fetch(`${seat}visit`)).json());
+    assert.match(sent, /put c/);
+    assert.doesNotMatch(sent, /answer|"record"/);
+    await page.type('put b 1');
     await page.click('#visit-bar button', 'Back to mine');
     await page.until('/you are here/.test(document.querySelector("#guide-parts button")?.title)');
     await page.type('put a mine');

@@ -215,11 +215,19 @@ class Seat {
     this.timer = 0;
     if (!message) return void (this.hasMore = true);
     Object.assign(this, { isTelling: true, hasMore: false });
+    if (this.kept.broadcasts && message.lines?.length && !this.isVisiting) message.offered = await this.offered();
     const answer = await this.upload.exchange(message, (signal) => Class.ask('sync', message, signal));
     this.isTelling = false;
     if (answer) this.hear(answer, message);
     const hasLines = this.sent < this.lines.length && !this.isElsewhere && !answer?.trouble;
     return this.soon(answer && (this.hasMore || hasLines || this.upload.isBehind) ? kTellAfter : kAskAfter);
+  }
+
+  // What a broadcast would show now. The lines will not do: they have the teacher's record, other parts and passwords.
+  async offered() {
+    const { text, message } = await this.core.ask('share').catch((error) => error);
+    if (text?.length <= kMostAtOnce) return { run: text };
+    return { trouble: message ?? 'Your run is too long to show to everyone.' };
   }
 
   // Replaces the advice to submit a file.

@@ -259,7 +259,10 @@ constexpr auto kCurable = std::to_array<TroubleStage>({
       run.begin();
       run.play(text("lock m --ttl={} --name a\nas c2: lock m --name b &\nrun 100ms\npause a", ttl));
       run.wait(ttl * 700, ttl * 1'400);
-      run.topic = to_text(match_words(run.timeline(), "a wait for the lock").all.at(0).topic,
+      run.topic = to_text(filter_questions(offered_questions(run.timeline()),
+                                           run.timeline().world(), "a wait for the lock")
+                              .all.at(0)
+                              .topic,
                           run.timeline().world());
     },
 });

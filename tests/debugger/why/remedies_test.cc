@@ -346,11 +346,13 @@ TEST(Remedies, ARetryGoesElsewhereOnlyIfItHasTo) {
 
 TEST(Remedies, AWaitForADeadHolderGetsAShorterTtl) {
   ExplainedRun run("lock job --ttl=15 --name a\nlock job --name b\npause a\nrun 18s");
-  const WhyAnswer answer =
-      answer_why(run.timeline(),
-                 ask_why(run.timeline(),
-                         match_words(run.timeline(), "a long wait for the lock").all.at(0).topic)
-                     .value());
+  const WhyAnswer answer = answer_why(
+      run.timeline(),
+      ask_why(run.timeline(), filter_questions(offered_questions(run.timeline()),
+                                               run.timeline().world(), "a long wait for the lock")
+                                  .all.at(0)
+                                  .topic)
+          .value());
 
   EXPECT_THAT(answer.question.text, StartsWith("Why did c1's program b wait 15"));
   ASSERT_EQ(answer.remedies.size(), 1U);

@@ -128,7 +128,7 @@ class Subject(unittest.TestCase):
         ):
             answer = why(stage, words)
             self.assertEqual(answer["understood_as"] or answer["other_readings"][0]["command"], first)
-        self.assertIn("deleted", after(gone, "why does the key not come back"))
+        self.assertIn("Why is there no key svc? why key svc", after(gone, "why does the key not come back"))
 
     def test_a_violation_has_its_members_as_data(self):
         stage = "cluster 1 --bug 22376 ; settle election ; put k v1 ; txn if then del k --from-key; put k v2"

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
-"""Asks Why? in plain words about staged runs, and counts the answers to the meant question and to another one.
+"""Types words about staged runs, and counts how often the meant question is answered, is among the first three, or is lost.
 
-In the file of questions, a paragraph is a run. Its lines are console commands, except for these two:
+It fails if another question is answered. In the file of questions, a paragraph is a run. Its lines are console commands,
+except for these two:
 
-    = PATTERN   the following questions mean one that this regular expression finds; `= none` if the run has none
-    ? WORDS     a question, without "why"
+    = PATTERN   the following words mean a question whose command, without "why", is all of this regular expression;
+                `= none` if the run has no such question
+    ? WORDS     what is typed after "why"
 """
 
 import argparse
@@ -14,21 +16,30 @@ import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
+from typing import Any
+
+VERDICTS = ("answered", "among the first three", "not found", "declined", "WRONG")
 
 
-def verdict_of(reply: dict[str, object], meant: str) -> str:
-    if not reply.get("question"):
-        return "declined" if meant == "none" else "asked back"
-    return "right" if meant != "none" and re.search(meant, str(reply["question"])) else "wrong"
+def verdict_of(reply: dict[str, Any], meant: str) -> str:
+    def is_meant(command: str) -> bool:
+        return meant != "none" and re.fullmatch(meant, command.removeprefix("why ")) is not None
+
+    if reply.get("understood_as"):
+        return "answered" if is_meant(reply["understood_as"]) else "WRONG"
+    if meant == "none":
+        return "declined"
+    nearest = reply.get("other_readings", [])[:3]
+    return "among the first three" if any(is_meant(one["command"]) for one in nearest) else "not found"
 
 
-def ask(orrery: str, commands: list[str], words: str) -> dict[str, object]:
+def ask(orrery: str, commands: list[str], words: str) -> dict[str, Any]:
     """The reply is empty if nothing fits the words, which the console reports as an error."""
     script = "\n".join([*commands, 'print "staged"', f"why {words} --json"]) + "\n"
     done = subprocess.run([orrery, "console"], input=script, capture_output=True, text=True, check=False)
     if "staged" not in done.stdout:
         sys.exit(f"cannot stage the run for {words!r}: {done.stderr}")
-    reply: dict[str, object] = json.loads(done.stdout.splitlines()[-1]) if done.returncode == 0 else {}
+    reply: dict[str, Any] = json.loads(done.stdout.splitlines()[-1]) if done.returncode == 0 else {}
     return reply
 
 
@@ -48,14 +59,12 @@ def main() -> int:
                 reply = ask(options.orrery, commands, line[2:])
                 verdict = verdict_of(reply, meant)
                 counts[verdict] += 1
-                if verdict in ("wrong", "asked back"):
-                    print(f"{verdict}: {line[2:]}\n    {reply.get('question') or reply.get('other_readings')}")
+                if verdict in ("WRONG", "not found"):
+                    print(f"{verdict}: {line[2:]}\n    {reply.get('understood_as') or reply.get('other_readings')}")
             else:
                 commands.append(line)
-    parts = [f"{counts[one]} {one}" for one in ("right", "wrong", "asked back", "declined")]
-    print(f"{counts.total()} questions: {', '.join(parts)}")
-    answerable = counts.total() - counts["declined"]
-    return 0 if 20 * counts["wrong"] <= counts.total() and 4 * counts["right"] >= 3 * answerable else 1
+    print(f"{counts.total()} questions: {', '.join(f'{counts[one]} {one}' for one in VERDICTS)}")
+    return 1 if counts["WRONG"] or 6 * counts["not found"] > counts.total() - counts["declined"] else 0
 
 
 if __name__ == "__main__":

@@ -15,9 +15,9 @@
 #include "sim/world_lookups.h"
 #include "trace/event_index.h"
 #include "trace/request_text.h"
+#include "why/question/filter_words.h"
 #include "why/question/lock_wait.h"
 #include "why/question/question.h"
-#include "why/question/readings.h"
 #include "why/question/world_facts.h"
 
 namespace orrery::explain {
@@ -444,11 +444,11 @@ bool continues_sentence(const sim::Timeline& timeline, const TopicForm& form) {
   if (thing == Thing::Watch || thing == Thing::ReceivedEvent || thing == Thing::PreviousValue)
     return !named_watch(timeline, form.name) && !watch_of_program(timeline.world(), form.name);
   if (thing == Thing::Lease && named_program(timeline.world(), form.name) != nullptr) return false;
-  if (thing == Thing::Lease && !is_question_word(form.name)) return !whole_number(form.name, 16);
+  if (thing == Thing::Lease && !has_synonyms(form.name)) return !whole_number(form.name, 16);
   if (thing == Thing::Violation) return false;
   if (thing != Thing::Key) return true;
   const Blob key(form.name);
-  return is_question_word(form.name) && !narration::is_stored_key(timeline.world(), form.name) &&
+  return has_synonyms(form.name) && !narration::is_stored_key(timeline.world(), form.name) &&
          !last_call(timeline.world(),
                     [&](const client::Call& call) { return writes_into(call.request, key, {}); });
 }

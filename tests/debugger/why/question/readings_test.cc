@@ -1,5 +1,7 @@
-// Tests how typed text becomes a question: plain words, pasted errors, conditions, and the questions about an item.
+// Tests the questions that a run offers, how typed words and pasted errors filter them, and conditions.
 #include "why/question/readings.h"
+
+#include <set>
 
 #include "script/console/debugger/question_reading.h"
 #include "script/console/syntax/completion.h"
@@ -11,182 +13,189 @@ namespace {
 
 using ::testing::Contains;
 
-// The command of the first reading, or "nothing", or "unsure".
-std::string understood(const ExplainedRun& run, std::string_view words) {
-  const auto readings = script::read_question(run.interpreter, words);
-  if (!readings) return readings.error().detail;
-  for (const Reading& one : readings->all) {
-    EXPECT_TRUE(ask_why(run.timeline(), one.topic)) << one.command;
-    EXPECT_EQ(script::read_question(run.interpreter, one.command).value().all.at(0).topic,
-              one.topic)
-        << one.command;
-  }
-  if (readings->fit == Readings::Fit::Unsure) return "unsure";
-  return readings->fit == Readings::Fit::Nothing ? "nothing" : readings->all.at(0).command;
+Readings readings_for(const ExplainedRun& run, std::string_view words) {
+  return script::read_question(run.interpreter, words).value();
+}
+
+// The question that is answered at once, or "unsure", or "nothing".
+std::string answered(const ExplainedRun& run, std::string_view words) {
+  const Readings readings = readings_for(run, words);
+  if (readings.is_sure()) return readings.all.at(0).text;
+  return readings.fit == Readings::Fit::Nothing ? "nothing" : "unsure";
+}
+
+// The first question of the list that the user must choose from.
+std::string nearest(const ExplainedRun& run, std::string_view words) {
+  const Readings readings = readings_for(run, words);
+  return readings.fit == Readings::Fit::Unsure ? readings.all.at(0).text : "no list";
 }
 
 constexpr std::string_view kIsolatedLeader =
     "watch shelf --via n1 &\nsettle\npartition n1\nrun 3s\nput shelf 1 --via n2\nput door 2 --via "
     "n1 &\nrun 8s";
+constexpr std::string_view kTwoErrors =
+    "put a 1\nput a 2\ncompact 3\nget a --rev 2 &\nsettle\nput b 1 --lease ff &\nsettle\nget a";
+constexpr std::string_view kTwoHolders =
+    "lock job --ttl=5 --name p\nas c2: lock job --name q\npause p\nrun 10s";
 
-TEST(Words, FindTheThingThatTheyAreAbout) {
+// -- the list
+
+TEST(OfferedQuestions, EachHasAnAnswerAndACommandThatAsksIt) {
+  for (const std::string_view lines : {kIsolatedLeader, kTwoErrors, kTwoHolders}) {
+    const ExplainedRun run(lines);
+    std::set<std::string> commands;
+    for (const OfferedQuestion& one : script::questions_of(run.interpreter)) {
+      EXPECT_THAT(one.text, StartsWith("Why "));
+      const std::string command = to_text(one.topic, run.timeline().world());
+      // Any step has an answer, and each one costs a check of the run.
+      if (holds_alternative<StepTopic>(one.topic) && one.claims.empty()) continue;
+      if (!commands.insert(command).second) continue;
+      EXPECT_TRUE(ask_why(run.timeline(), one.topic)) << one.text;
+      EXPECT_EQ(readings_for(run, command).all.at(0).topic, one.topic) << command;
+    }
+    EXPECT_GT(commands.size(), 20U);
+  }
+}
+
+TEST(OfferedQuestions, AnItemHasItsOwn) {
+  const ExplainedRun run(
+      "lease grant 60\nput k 1 --lease L1\nwatch k &\nsettle\nput k 2 --lease L1\nput j 1\ncrash "
+      "n3\nsettle");
+  for (const char* item : {"key k", "key j", "w1", "n1", "n2", "n3", "entry 6", "L1", "r2", "7"}) {
+    const WhyTopic topic = parse_topic(run.timeline(), item).value();
+    const auto questions = questions_about(run.timeline(), topic);
+    ASSERT_FALSE(questions.empty()) << item;
+    EXPECT_EQ(questions.front().topic, topic) << item;
+    for (const Reading& one : questions) EXPECT_TRUE(ask_why(run.timeline(), one.topic)) << item;
+  }
+  EXPECT_TRUE(questions_about(run.timeline(), MemberStateTopic{9}).empty());
+}
+
+// -- the filter
+
+TEST(Words, TheOneQuestionThatAccountsForThemIsAnswered) {
   const ExplainedRun run(kIsolatedLeader);
-  EXPECT_EQ(understood(run, "why did my watch stop"), "why w1");
-  EXPECT_EQ(understood(run, "Why leader changed?"), "why leader");
-  EXPECT_EQ(understood(run, "frequent leader changes"), "why leader");
-  EXPECT_EQ(understood(run, "context deadline exceeded on put"), "why request");
-  EXPECT_THAT(understood(run, "db size doesn't shrink"), StartsWith("why size"));
-  EXPECT_EQ(understood(run, "one node is lagging behind"), "why n1");
+  EXPECT_EQ(answered(run, "why did my watch stop"), "Why was w1 canceled?");
+  EXPECT_THAT(answered(run, "why did my put time out"), HasSubstr("put door 2"));
+  EXPECT_THAT(answered(run, "Why has the leader changed?"), HasSubstr("replace n1"));
+  EXPECT_THAT(answered(run, "the db size doesn’t shrink"), HasSubstr("backend file"));
+  EXPECT_EQ(answered(run, "why is a node lagging"), "Why is n1 behind?");
 }
 
-TEST(Words, TheCircumstancesDoNotBecomeTheSubject) {
+TEST(Words, AWordThatIsLeftOverGivesAList) {
   const ExplainedRun run(kIsolatedLeader);
-  EXPECT_EQ(understood(run, "no notifications after a new leader was elected"), "why w1");
-  EXPECT_EQ(understood(run, "leader election causes writes to time out"), "why request");
-  EXPECT_EQ(understood(run, "new election while a client watches"), "why leader");
+  EXPECT_THAT(nearest(run, "no notifications after a new leader was elected"), HasSubstr("w1"));
+  EXPECT_EQ(nearest(run, "is n1 thrashing and lagging"), "Why is n1 behind?");
+  for (const char* words : {"did the put of window time out", "did the get time out",
+                            "did the TLS handshake fail", "did w2 stop"})
+    EXPECT_EQ(answered(run, words), "unsure") << words;
 }
 
-TEST(Words, APastedErrorFindsItsRequestAmongLaterOnes) {
-  const ExplainedRun run(
-      "put a 1\nput a 2\ncompact 3\nget a --rev 2 &\nsettle\nput b 1 --lease ff &\nsettle\nget a");
-  const auto text_of = [&](std::string_view words) {
-    return match_words(run.timeline(), words).all.at(0).text;
-  };
-  EXPECT_THAT(text_of("rpc error: code = OutOfRange desc = etcdserver: mvcc: required revision has "
-                      "been compacted"),
-              HasSubstr("get a"));
-  EXPECT_THAT(text_of(R"({"level":"warn","error":"etcdserver: requested lease not found"})"),
-              HasSubstr("put b"));
-}
-
-TEST(Words, AnUnwantedOutcomeWinsAmongEqualFits) {
-  const ExplainedRun run(
-      "put door 1\nuser add root:x\nuser grant-role root root\nuser add ann:y\nauth enable\n"
-      "get hall --user ann:y &\nsettle");
-  EXPECT_EQ(understood(run, "my user can get the key door, and that is all"), "why request");
-  EXPECT_EQ(understood(run, "what wrote the value of door"), "why key door");
-}
-
-TEST(Words, ATtlIsAboutALeaseEvenBesideAnElection) {
-  const ExplainedRun run("lease grant 30\nrun 5s\ncrash n1\nrun 4s");
-  EXPECT_EQ(understood(run, "the new leader restarted my ttl"), "why L1");
-}
-
-TEST(Words, TwoHoldersOfALockAreAQuestionOfTheirOwn) {
-  const ExplainedRun run("lock job --ttl=5 --name a\nlock job --name b\npause a\nrun 10s");
-  EXPECT_EQ(understood(run, "why did two clients hold the lock"), "why holders job");
-  EXPECT_EQ(understood(run, "both workers had the lock at the same time"), "why holders job");
-  EXPECT_THAT(understood(run, "why did it take so long to get the lock"), StartsWith("why slow"));
-}
-
-TEST(Words, TwoLeadersAreThoseOfAnElectionProgramIfOneLostItsLease) {
-  const ExplainedRun run("elect e a --name a\nelect e b --name b\npause a\nrun 63s");
-  EXPECT_THAT(understood(run, "why do I have two leaders in my election"),
-              StartsWith("why holders e"));
-}
-
-TEST(Words, AMissingProgressNotificationIsNoMissedEvent) {
-  const ExplainedRun run("put a 1\nwatch a --progress-notify\nrun 2s");
-  EXPECT_EQ(understood(run, "why do I get no progress notifications"), "why w1");
-}
-
-TEST(Words, ARejectedTokenIsFoundAlthoughTheRetrySucceeded) {
-  const ExplainedRun run(
-      "user add root:x\nuser grant-role root root\nauth enable\nput a 1 --user=root:x "
-      "--keep-token\n"
-      "run 8s\nput b 2 --user=root:x --keep-token",
-      "--auth-token-ttl 5");
-  EXPECT_THAT(match_words(run.timeline(), "invalid auth token").all.at(0).text, HasSubstr("put b"));
-}
-
-TEST(Words, ADenialChoosesBetweenTwoLeases) {
-  const ExplainedRun run("lease grant 2\nlease grant 60\nrun 4s");
-  EXPECT_EQ(understood(run, "my lease expired"), "why L1");
-  EXPECT_EQ(understood(run, "my lease doesn't expire"), "why L2");
-}
-
-TEST(Words, AKeyThatOutlivedItsLeaseIsFoundAmongOthers) {
-  const ExplainedRun run("lease grant 2\nput a 1 --lease L1\nput a 2\nput b 1\nrun 4s");
-  EXPECT_EQ(understood(run, "key still exists after the lease expired"), "why key a");
-  EXPECT_EQ(understood(run, "what about b"), "why key b");
-}
-
-TEST(Words, OneWordOfAnErrorDoesNotOutweighTheSubject) {
-  const ExplainedRun run("repeat 5 put k v%\ncompact 5\nwatch k --rev 2 &\nrun 1s");
-  EXPECT_THAT(understood(run, "automatic compaction does not work"), StartsWith("why compaction"));
-  EXPECT_EQ(understood(run, "revision has been compacted"), "why w1");
-}
-
-TEST(Words, AWaitingLockIsAboutItsWaiter) {
-  const ExplainedRun run("lock m &\nrun 1s\nas c2: lock m &\nrun 1s");
-  EXPECT_EQ(understood(run, "the mutex is never acquired"), "why lock lock2");
-}
-
-TEST(Words, FindAHealthCheckAndTheTermOfAPartitionedMember) {
-  const ExplainedRun run(
-      "partition n2\nput k v --via n1\ncut c1->n2\nendpoint health --cluster &\nrun 8s");
-  EXPECT_EQ(understood(run, "one endpoint is reported unhealthy"), "why slow request");
-  EXPECT_EQ(understood(run, "the term of n2 keeps increasing"), "why n2");
-}
-
-TEST(Words, NoEventMayBeAboutAProgramsWatch) {
-  const ExplainedRun run("elect --listen e &\nrun 1s");
-  EXPECT_THAT(understood(run, "no event"), StartsWith("why no event c"));
-}
-
-TEST(Words, WithoutAFitTheConsoleOffersTheNotableQuestions) {
-  ExplainedRun run("crash n3\nput k v");
-  EXPECT_EQ(understood(run, "is the sky blue"), "nothing");
-  EXPECT_EQ(understood(run, "did my watch stop"), "unsure") << "n3 has stopped, but it is no watch";
-  EXPECT_THAT(run.error("why is the sky blue"), HasSubstr("Why is n3 down? why n3"));
-}
-
-TEST(Words, AnUnsureReadingOffersItsCandidatesAndAnswersNone) {
-  ExplainedRun run(
-      "put a 1\nput a 2\ncompact 3\nget a --rev 2 &\nsettle\nput b 1 --lease ff &\nsettle");
-  EXPECT_THAT(run.run("why did it fail"),
-              AllOf(StartsWith("Which question do you mean? These words fit several"),
-                    HasSubstr("get a"), HasSubstr("put b"), Not(HasSubstr("step"))));
-  EXPECT_THAT(run.run("why did the TLS handshake fail"), HasSubstr("says nothing about"));
-  EXPECT_THAT(run.run("why did it fail --json"),
+TEST(Words, SeveralQuestionsThatAccountForThemGiveAList) {
+  ExplainedRun run(kTwoErrors);
+  EXPECT_THAT(run.run("why did the request fail"),
+              AllOf(StartsWith("Which question do you mean? These words do not single out"),
+                    HasSubstr("get a"), HasSubstr("put b")));
+  EXPECT_THAT(run.run("why did the request fail --json"),
               AllOf(HasSubstr(R"("answer":"")"),
                     HasSubstr(R"("understood_as":"","other_readings":[{"question":"Why did)")));
 }
 
-TEST(Words, AReadingThatLeavesTheComplaintOrTheSubjectUnusedAsks) {
-  const ExplainedRun run(kIsolatedLeader);
-  EXPECT_EQ(understood(run, "is n1 thrashing"), "unsure") << "only the name fits";
-  EXPECT_EQ(understood(run, "isn't my watch encrypted"), "unsure") << "what is denied is unknown";
-  EXPECT_EQ(understood(run, "can I take a snapshot but not switch it"), "unsure")
-      << "\"it\" is the snapshot";
-  EXPECT_EQ(understood(run, "did the leader compact the database instead"), "unsure")
-      << "most things are unused";
+TEST(Words, TheCallsOfASeriesAreOneQuestion) {
+  const ExplainedRun run("repeat 5 put k% v --lease ff &\nsettle");
+  EXPECT_THAT(answered(run, "why did my puts fail"), HasSubstr("put k"));
+  EXPECT_THAT(answered(run, "why did the put of k2 fail"), HasSubstr("put k2"));
 }
 
-TEST(Words, TheGrammarOfAQuestionSaysWhatIsDenied) {
+TEST(Words, ADenialMustBeTheQuestionsOwn) {
   const ExplainedRun run("lease grant 2\nlease grant 60\nrun 4s");
-  EXPECT_EQ(understood(run, "didn't the second long lease expire"), "why L2");
+  EXPECT_EQ(answered(run, "my lease expired"), "Why did lease L1 expire?");
+  EXPECT_EQ(answered(run, "my lease doesn't expire"), "Why does lease L2 still exist?");
+  EXPECT_EQ(answered(run, "why did L2 expire"), "unsure");
+  EXPECT_EQ(answered(run, "why did L1 not expire"), "unsure");
 }
 
-TEST(Words, ACallHasTheWordsOfWhatItDoesAndOfTheErrorThatClientv3MakesOfIt) {
-  const ExplainedRun txn("txn if then put a 1; put b 2 &\nsettle\nget a --rev 9 &\nsettle",
-                         "--max-txn-ops 1");
-  const ExplainedRun lease("lease grant 2\nrun 4s\nlease keep-alive L1 --once &\nsettle");
-  EXPECT_THAT(match_words(txn.timeline(), "my writes were rejected").all.at(0).text,
-              HasSubstr("txn"));
-  EXPECT_EQ(understood(lease, "etcdserver: requested lease not found"), "why request");
+TEST(Words, AKeyMayBeACommonWordOrAPartOfAnother) {
+  const ExplainedRun run("put a 1\nput /svc/api 1\nput /svc 1\ndel /svc/api");
+  EXPECT_EQ(answered(run, "why is /svc/api gone"), "Why is there no key /svc/api?");
+  EXPECT_EQ(answered(run, "why is the key a gone"), "unsure");
+  EXPECT_EQ(answered(run, "why is /svc gone"), "unsure");
 }
 
-TEST(Words, ADeniedMemberIsTheOneThatLost) {
-  const ExplainedRun run("partition n1\nput a 1 --via n2");
+TEST(Words, MembersMustComeInTheQuestionsOrder) {
+  const ExplainedRun run("partition n1\nrun 3s");
   const std::uint32_t winner = sim::leader_number(run.timeline().world());
-  EXPECT_EQ(understood(run, text("why did n{} win and not n{}?", winner, 5 - winner)),
-            text("why not n{}", 5 - winner));
+  const std::uint32_t voter = 5 - winner;
+  EXPECT_THAT(answered(run, text("why did n{} vote for n{}?", voter, winner)),
+              HasSubstr(text("n{} votes for n{} in term 3", voter, winner)));
+  EXPECT_EQ(answered(run, text("why did n{} vote for n{}?", winner, voter)), "unsure");
+  EXPECT_EQ(answered(run, text("why did n{} win and not n{}?", winner, voter)),
+            text("Why is n{} the leader, and not n{}?", winner, voter));
+  EXPECT_EQ(answered(run, text("why did n{} step down", winner)), "unsure");
+}
+
+TEST(Words, APastedErrorFindsItsRequestAmongLaterOnes) {
+  const ExplainedRun run(kTwoErrors);
+  EXPECT_THAT(
+      answered(run,
+               "rpc error: code = OutOfRange desc = etcdserver: mvcc: required revision has "
+               "been compacted"),
+      HasSubstr("get a"));
+  EXPECT_THAT(nearest(run, R"({"level":"warn","error":"etcdserver: requested lease not found"})"),
+              HasSubstr("put b"));
+}
+
+TEST(Words, AnErrorThatTheClientHidesOrMakesIsFound) {
+  const ExplainedRun token(
+      "user add root:x\nuser grant-role root root\nauth enable\nput a 1 --user=root:x "
+      "--keep-token\nrun 8s\nput b 2 --user=root:x --keep-token",
+      "--auth-token-ttl 5");
+  const ExplainedRun lease("lease grant 2\nrun 4s\nlease keep-alive L1 --once &\nsettle");
+  EXPECT_THAT(answered(token, "invalid auth token"), HasSubstr("put b"));
+  EXPECT_THAT(answered(lease, "etcdserver: requested lease not found"), HasSubstr("fail with"));
+}
+
+TEST(Words, ALockHasAQuestionForEachContenderAndOneForItsHolders) {
+  const ExplainedRun run(kTwoHolders);
+  EXPECT_EQ(answered(run, "why did two clients hold the lock"),
+            "Why did two clients hold the lock job?");
+  EXPECT_EQ(answered(run, "why did c1 lose the lock?"),
+            "Why did c1's program p lose the lock job?");
+  EXPECT_THAT(answered(run, "why did it take so long to get the lock"),
+              HasSubstr("q have to wait"));
+}
+
+TEST(Words, AFieldOfAResponseHasAQuestion) {
+  const ExplainedRun run("repeat 3 put k% v\nget k --prefix --limit 1");
+  EXPECT_THAT(answered(run, "why is the count of the get 3"), HasSubstr("have count 3"));
+}
+
+TEST(Words, AHeaderThatIsAheadOfItsEventsHasAQuestion) {
+  const ExplainedRun run("put k 1\nput other 1\nwatch k --rev 2 &\nrun 500ms");
+  EXPECT_EQ(answered(run, "why has the response of my watch that header revision"),
+            "Why did w1 get a batch that ends at revision 2, with the header revision 3?");
+}
+
+TEST(Words, AMemberThatStillCountsARemovedOneIsNotMistakenForThatOne) {
+  ExplainedRun run("");
+  run.run(
+      "cluster 2 --preset v3.5.21\nsettle\nrun 6s\nmember remove n1 --endpoints=n1\nrun "
+      "500ms\ncrash n2 keep all for 2s\nrun 10s");
+  const Readings readings = readings_for(run, "why does n2 still think n1 is in the cluster");
+  EXPECT_TRUE(readings.is_sure());
+  EXPECT_EQ(readings.all.at(0).command, "why n1 in n2.voters");
+}
+
+TEST(Words, WithoutAFitTheConsoleOffersTheNotableQuestions) {
+  ExplainedRun run("crash n3\nput k v");
+  EXPECT_EQ(answered(run, "is the sky blue"), "nothing");
+  EXPECT_EQ(answered(run, "did my watch stop"), "unsure") << "n3 has stopped, but it is no watch";
+  EXPECT_THAT(run.error("why is the sky blue"), HasSubstr("Why is n3 down? why n3"));
 }
 
 TEST(Words, TheConsoleSaysHowItUnderstoodThem) {
   ExplainedRun run(kIsolatedLeader);
-  EXPECT_THAT(run.run("why 2 leaders were elected"),
+  EXPECT_THAT(run.run("why was a new leader elected"),
               StartsWith("Understood as `why leader`.\nWhy "));
   EXPECT_THAT(run.run("why did my watch stop --json"),
               HasSubstr(R"("understood_as":"why w1","other_readings":[)"));
@@ -195,22 +204,6 @@ TEST(Words, TheConsoleSaysHowItUnderstoodThem) {
   EXPECT_THAT(script::complete("why no ev", run.interpreter.names()).words, Contains("event"));
   EXPECT_THAT(script::complete("why not n1.app", run.interpreter.names()).words,
               Contains("applied"));
-}
-
-TEST(Words, EachQuestionAboutAnItemHasTheTitleOfItsAnswer) {
-  const ExplainedRun run(
-      "lease grant 60\nput k 1 --lease L1\nwatch k &\nsettle\nput k 2 --lease L1\nput j 1\ncrash "
-      "n3\nsettle");
-  for (const char* item : {"key k", "key j", "w1", "n1", "n2", "n3", "entry 6", "L1", "r2", "7"}) {
-    const auto questions =
-        questions_about(run.timeline(), parse_topic(run.timeline(), item).value());
-    EXPECT_FALSE(questions.empty()) << item;
-    for (const Reading& one : questions) {
-      EXPECT_THAT(one.text, StartsWith("Why ")) << item;
-      EXPECT_EQ(ask_why(run.timeline(), one.topic).value().text, one.text) << one.command;
-    }
-  }
-  EXPECT_TRUE(questions_about(run.timeline(), MemberStateTopic{9}).empty());
 }
 
 // -- conditions

@@ -173,16 +173,17 @@ constexpr std::array kWhyFlags{
 };
 
 constexpr std::array kLookCommands{
-    CommandRow{.name = "why",
-               .usage = "[QUESTION]",
-               .flags = kWhyFlags,
-               .help =
-                   "answers a question in plain words, about a pasted error, about a thing (`w1`, "
-                   "`key a`, `leader`, `violation`) or about step N, and tests each cause by "
-                   "replaying the run without it. `why not CONDITION` explains why a condition is "
-                   "false. For an action that cannot run yet, explains what it is waiting for",
-               .example = "why did my watch stop",
-               .act = why_command},
+    CommandRow{
+        .name = "why",
+        .usage = "[QUESTION]",
+        .flags = kWhyFlags,
+        .help = "answers a question about a thing (`w1`, `key a`, `leader`, `violation`) or about "
+                "step N, and tests each cause by replaying the run without it. Other words, or a "
+                "pasted error, search the questions that the run can answer. `why not CONDITION` "
+                "explains why a condition is "
+                "false. For an action that cannot run yet, explains what it is waiting for",
+        .example = "why did my watch stop",
+        .act = why_command},
     CommandRow{.name = "show",
                .usage = "[me | story [N] | server-log [MEMBER] | [PARTY] [ASPECT]]",
                .help = "shows the state of the cluster, a member or a client. `show story` "

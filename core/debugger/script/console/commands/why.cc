@@ -142,6 +142,11 @@ std::string absence_line(const explain::Readings& readings) {
               explain::absence_text(readings), readings.absent_error);
 }
 
+std::string understood_line(const explain::Readings& readings) {
+  if (readings.fit != explain::Readings::Fit::Words) return {};
+  return text("Understood as `{}`.\n", readings.all.front().command);
+}
+
 // Adds the keys about the readings to an answer's object.
 std::string with_readings(std::string json, const explain::Readings& readings) {
   std::vector<std::string> others;
@@ -164,11 +169,9 @@ Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& ans
   } else {
     std::string out = format == AnswerFormat::Details ? explain::to_text(*answer)
                                                       : explain::to_brief_text(*answer);
-    if (readings.fit == explain::Readings::Fit::Words)
-      out = text("Understood as `{}`.\n{}", readings.all.front().command, out);
-    out = absence_line(readings) + out;
+    out = understood_line(readings) + out;
     if (readings.all.size() > 1)
-      out += text("Other readings:{}\n", reading_lines(std::span(readings.all).subspan(1)));
+      out += text("Other questions:{}\n", reading_lines(std::span(readings.all).subspan(1)));
     say_explanation(on, out);
   }
   return {};
@@ -236,11 +239,9 @@ std::string action_lines(Interpreter& on, const std::string& query) {
 void ask_back(Interpreter& on, const explain::Readings& readings, AnswerFormat format) {
   if (format == AnswerFormat::Json)
     return on.print(with_readings(explain::to_json(explain::WhyAnswer()), readings));
-  std::string out = absence_line(readings) + "Which question do you mean? " +
-                    explain::as_sentence(explain::doubt_text(readings));
-  for (const explain::Reading& one : readings.all)
-    out += reading_lines(std::span(&one, 1)) + (one.answer.empty() ? "" : "\n    " + one.answer);
-  say_explanation(on, out + "\n");
+  say_explanation(
+      on, text("{}Which question do you mean? {}{}\n", absence_line(readings),
+               explain::as_sentence(explain::doubt_text(readings)), reading_lines(readings.all)));
 }
 
 Result<void> why_question(Interpreter& on, const std::string& words, AnswerFormat format) {
@@ -261,6 +262,11 @@ Result<void> why_question(Interpreter& on, const std::string& words, AnswerForma
   if (!readings->is_sure()) {
     ask_back(on, *readings, format);
     return {};
+  }
+  const auto* step = get_if<explain::StepTopic>(&readings->all.front().topic);
+  if (step != nullptr && (format == AnswerFormat::Text || format == AnswerFormat::Details)) {
+    say_explanation(on, understood_line(*readings));
+    return why_step(on, step->step, format);
   }
   return print_answer(on, answer_about(on, readings->all.front().topic), format, *readings);
 }

@@ -9,6 +9,9 @@
 #include "script/console/debugger/condition_parts.h"
 #include "script/console/interpreter.h"
 #include "script/language/expression/evaluate.h"
+#include "sim/world_lookups.h"
+#include "trace/request_text.h"
+#include "why/question/world_facts.h"
 
 namespace orrery::script {
 namespace {
@@ -98,6 +101,34 @@ bool has_any_violation(const Interpreter& run, const ProgressCallback& progress_
   return holds(violated, run.terms(violated)).value_or(false);
 }
 
+// A member counts a removed one as a voter until it has applied the removal.
+void offer_removed_voters(explain::OfferedQuestions& out, const Interpreter& run) {
+  const sim::World& world = run.world();
+  for (std::uint32_t gone = 1; gone <= world.member_count(); ++gone) {
+    const NodeId id = world.member(gone).id();
+    const auto removes_it = [&](const client::Call& call) {
+      const auto* removal =
+          trace::message_in<rpc::MemberRemoveRequest, rpc::ClusterRequest>(call.request);
+      return removal != nullptr && removal->id == id;
+    };
+    if (!explain::last_call(world, removes_it)) continue;
+    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+      const server::VolatileState* memory = sim::find_running(world, no);
+      if (no == gone || memory == nullptr || !memory->raft.cluster().is_voter(id)) continue;
+      const Expression counts = parse_invariant(text("n{} in n{}.voters", gone, no)).value();
+      const auto topic = condition_topic(run, counts, false);
+      if (!topic) continue;
+      out.push_back({.topic = *topic,
+                     .text = text("Why does n{} still count n{} as a voter?", no, gone),
+                     .notability = explain::Notability::Unwanted,
+                     .subjects = "voter cluster member membership",
+                     .claims = "still count | still think | still list | still voter | still "
+                               "member | still cluster | not remove",
+                     .names = {text("n{}", no), text("n{}", gone)}});
+    }
+  }
+}
+
 Result<explain::Readings> exact_reading(const Result<explain::WhyTopic>& topic,
                                         const sim::World& world) {
   if (!topic) return fail(topic.error());
@@ -106,6 +137,21 @@ Result<explain::Readings> exact_reading(const Result<explain::WhyTopic>& topic,
 }
 
 }  // namespace
+
+explain::OfferedQuestions questions_of(const Interpreter& run,
+                                       const ProgressCallback& progress_callback) {
+  explain::OfferedQuestions out = explain::offered_questions(run.timeline(), progress_callback);
+  offer_removed_voters(out, run);
+  if (has_any_violation(run, progress_callback)) {
+    out.push_back({.topic = explain::ViolationTopic{},
+                   .text = "Why was an invariant violated?",
+                   .notability = explain::Notability::Harmful,
+                   .subjects = "invariant violation",
+                   .claims = "violate | violation | fail | break | broken",
+                   .related = "corrupt differ linearizable safety duplicate lose data bug"});
+  }
+  return out;
+}
 
 Result<explain::Readings> read_question(const Interpreter& run, std::string_view typed,
                                         const ProgressCallback& progress_callback) {
@@ -121,9 +167,7 @@ Result<explain::Readings> read_question(const Interpreter& run, std::string_view
   const Result<Expression> expression = parse_invariant(condition);
   if (expression) return exact_reading(condition_topic(run, *expression, is_denied), run.world());
   if (is_denied && is_meant_as_condition(condition)) return fail(expression.error());
-  return explain::match_words(
-      timeline, words, [&] { return has_any_violation(run, progress_callback); },
-      progress_callback);
+  return explain::filter_questions(questions_of(run, progress_callback), run.world(), words);
 }
 
 }  // namespace orrery::script

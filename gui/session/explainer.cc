@@ -253,6 +253,7 @@ void Explainer::follow_cursor() {
   const bool is_same_run = question_position_.branch == host_.branch().name &&
                            question_length_ == host_.branch().length();
   if (!is_same_run) {
+    model_.draft = {};
     link_.reset();
     is_held_ = false;
   }

@@ -11,6 +11,7 @@
 //   why ask          ask about the cursor again      why violation      ask about the violation
 //   why failure      open_failure()                  why headline       ask about the headline
 //   why words TEXT   ask what the user typed         why reading N      its reading N, counted from 1
+//   why draft TEXT   list the questions that fit     why offered N      ask question N of that list
 //   why remedy N     remedy N, side by side          why views          open or close the menu of views
 //   why outcome      turn to Find an outcome         why details        show or hide the details
 //   why story N      the story of another cause      why other N        row N in the other run, side by side
@@ -148,6 +149,9 @@ class Explainer {
   void follow_branch();
 
   // -- explainer_words.cc
+  std::size_t position_for_words() const;
+  void filter_questions(std::string_view typed);
+  void ask_offered(std::size_t index);
   void ask_in_words(std::string_view typed);
   void ask_reading(scene::TypedQuestion question, std::size_t index);
 

@@ -111,6 +111,8 @@ std::string Explainer::apply(std::string_view action) {
 void Explainer::choose_question_by(std::string_view verb, std::string_view argument) {
   if (verb == "ask") open();
   if (verb == "outcome") host_.scenario_panels().apply(kFindOutcomeAction);
+  if (verb == "draft") filter_questions(argument);
+  if (verb == "offered") ask_offered(leading_number<std::size_t>(argument) - 1);
   if (verb == "words") ask_in_words(argument);
   if (verb == "reading") ask_reading(model_.typed, leading_number<std::size_t>(argument) - 1);
   if (verb == "violation" && is_open_) ask(question_about_violation());

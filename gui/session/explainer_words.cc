@@ -1,4 +1,5 @@
 // Lets the user choose the question of Why?: by typing it, or from an item's menu.
+#include <algorithm>
 #include <utility>
 
 #include "base/strings/split.h"
@@ -24,16 +25,46 @@ std::vector<scene::Choice> Explainer::questions_for(const scene::Ref& item) cons
   return out;
 }
 
+// An answer may have taken the cursor to before the things that a further question is about.
+std::size_t Explainer::position_for_words() const {
+  const bool is_looking_back = is_held_ && host_.stand().branch == question_position_.branch;
+  return is_looking_back ? std::max(host_.position(), question_position_.position)
+                         : host_.position();
+}
+
+void Explainer::filter_questions(std::string_view typed) {
+  scene::QuestionDraft& draft = model_.draft;
+  if (typed.empty() || !is_open_ || !may_answer()) {
+    draft = {};
+    return;
+  }
+  const std::size_t position = position_for_words();
+  if (draft.text.empty() || draft.position != position) {
+    script::Interpreter then = host_.interpreter();
+    (void)then.go_to(position);
+    draft = {.offered = script::questions_of(then), .world = then.world(), .position = position};
+  }
+  draft.text = typed;
+  draft.readings = explain::filter_questions(draft.offered, *draft.world, typed);
+}
+
+void Explainer::ask_offered(std::size_t index) {
+  const scene::QuestionDraft draft = std::exchange(model_.draft, {});
+  if (index >= draft.readings.all.size()) return;
+  if (draft.position != host_.position()) host_.scrub(draft.position);
+  ask_reading({.text = draft.text,
+               .readings = {explain::Readings::Fit::Words, {draft.readings.all[index]}}},
+              0);
+}
+
 void Explainer::ask_in_words(std::string_view typed) {
   if (trimmed(typed).empty()) return open();
   is_open_ = true;
   auto readings =
       may_answer().and_then([&] { return script::read_question(host_.interpreter(), typed); });
-  // An answer has taken the cursor to before the things that a further question is about.
-  if (readings && !readings->is_sure() && is_held_ &&
-      host_.stand().branch == question_position_.branch &&
-      host_.position() < question_position_.position) {
-    host_.scrub(question_position_.position);
+  if (readings && readings->fit != explain::Readings::Fit::Exact &&
+      position_for_words() != host_.position()) {
+    host_.scrub(position_for_words());
     readings = script::read_question(host_.interpreter(), typed);
   }
   if (!readings) return ask(fail(readings.error()), {.text = std::string(typed)});

@@ -95,6 +95,7 @@ async function askInWords() {
   await askWhy();
   await page.press('w');
   await page.driver.insert('hy did we lose the leader');
+  await page.until(async () => (await namesIn('why')).includes('Back to the answer'));
   await page.press('Enter');
   await page.until(async () => (await namesIn('why')).includes('--pre-vote prevents'));
   assert.match(await namesIn('why'), /^Understood as/m);

@@ -115,6 +115,7 @@ std::string panel_members(const scene::Picture& picture) {
                       {"text", one.text},
                       {"placeholder", one.placeholder},
                       {"sentence", one.takes_sentence}});
+    if (!one.draft_verb.empty()) fields.back()["draft_verb"] = one.draft_verb;
     if (one.wants_focus) fields.back()["focus"] = true;
   }
   return text(R"(,"subtitle":{},"fields":{},"gestures":{})",

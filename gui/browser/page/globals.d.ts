@@ -54,7 +54,7 @@ interface Picture {
   subtitle: string;
   moves?: boolean;
   empty?: boolean;
-  fields: { at: Area; verb: string; text: string; placeholder: string; sentence: boolean; focus?: boolean }[];
+  fields: { at: Area; verb: string; text: string; placeholder: string; sentence: boolean; draft_verb?: string; focus?: boolean }[];
   gestures: Record<string, string>;
 }
 

@@ -75,8 +75,8 @@ class ViewControls {
     this.gestures = gestures;
     this.targets = items.filter(({ drop }) => drop);
     for (const [verb, input] of this.inputs) input.hidden = fields.every((field) => field.verb !== verb);
-    for (const { at: [left, top, width, height], verb, text, placeholder, sentence } of fields) {
-      const input = this.inputs.get(verb) ?? this.addInput(verb, sentence);
+    for (const { at: [left, top, width, height], verb, text, placeholder, sentence, draft_verb: draftVerb } of fields) {
+      const input = this.inputs.get(verb) ?? this.addInput(verb, sentence, draftVerb);
       Object.assign(input.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
       input.placeholder = placeholder;
       input.setAttribute('aria-label', placeholder || verb);
@@ -96,12 +96,17 @@ class ViewControls {
   /**
    * @param {string} verb
    * @param {boolean} takesSentence Whether the text is prose, which is applied on Enter and not after every edit.
+   * @param {string} [draftVerb] It takes the verb's place after every edit of such prose.
    */
-  addInput(verb, takesSentence) {
+  addInput(verb, takesSentence, draftVerb) {
     const input = make('input', { className: 'view-field', autocomplete: 'off', spellcheck: false, 'data-verb': verb });
     const apply = () => this.apply(`${verb} ${input.value}`);
     input.classList.toggle('sentence', takesSentence);
-    input.oninput = takesSentence ? () => input.classList.add('draft') : apply;
+    const keepDraft = () => {
+      input.classList.add('draft');
+      if (draftVerb) this.apply(`${draftVerb} ${input.value}`);
+    };
+    input.oninput = takesSentence ? keepDraft : apply;
     input.onkeydown = ({ key }) => {
       if (key === 'Enter' || key === 'Escape') input.classList.remove('draft');
       if (key === 'Enter' && takesSentence) apply();

@@ -164,6 +164,8 @@ void PicturePanel::edit_field(const TextField& field) {
     const auto apply = [this] { change_view(edited_.verb + " " + editor_->text().toStdString()); };
     connect(editor_, &QLineEdit::textEdited, this, [this, apply] {
       if (!edited_.takes_sentence) apply();
+      if (!edited_.draft_verb.empty())
+        change_view(edited_.draft_verb + " " + editor_->text().toStdString());
     });
     connect(editor_, &QLineEdit::returnPressed, this, [this, apply] {
       editor_->setModified(false);

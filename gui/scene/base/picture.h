@@ -109,6 +109,7 @@ struct TextField {
   std::string placeholder = {};  // also the editor's accessible name
   bool takes_sentence = false;   // the action is applied on Enter instead, and the text is prose
   bool wants_focus = false;      // the user has asked for it, so the host opens its editor at once
+  std::string draft_verb = {};  // of a sentence: if set, it takes the verb's place after every edit
 };
 
 struct Picture {

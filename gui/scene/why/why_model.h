@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
+#include "gui/scene/why/question_box.h"
 #include "why/answer.h"
 #include "why/question/readings.h"
 
@@ -39,6 +40,7 @@ struct WhyModel {
   bool shows_details = false;
   std::string problem = {};  // why there is no answer; empty if there is one
   TypedQuestion typed = {};
+  QuestionDraft draft = {};
   Tests tests = Tests::Done;
   unsigned percent_done = 0;
   std::optional<std::size_t> chosen =

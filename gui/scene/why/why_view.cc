@@ -137,12 +137,8 @@ Picture draw_why(const Scene& scene) {
   const Rect all(Point(), scene.viewport_size);
   if (scene.why == nullptr) return canvas.finish({});
   const WhyModel& model = *scene.why;
-  canvas.field({.area = canvas.line_at(canvas.px(7), canvas.px(kWhyHeader - 12)),
-                .verb = "why words",
-                .text = model.typed.text,
-                .placeholder = "Ask in your own words, or paste an error",
-                .takes_sentence = true},
-               "");
+  const Rect box = canvas.line_at(canvas.px(7), canvas.px(kWhyHeader - 12));
+  if (draw_question_box(canvas, box, model.draft, model.typed.text)) return canvas.finish({});
   const double footer = model.problem.empty() ? kWhyFooter : 0;
   const Rect window = all.adjusted(0, canvas.px(kWhyHeader), 0, -canvas.px(footer));
   AnswerColumn column(model, scene, canvas, fitting_detail(model, scene, canvas, window.height()));

@@ -76,7 +76,7 @@ TEST_F(WhyAboutABug, EscapeStopsTheReplays) {
   EXPECT_FALSE(session_.explainer().has_work());
 }
 
-TEST_F(WhyAboutABug, TheFieldAsksOnEnterAndNotWhileTheUserTypes) {
+TEST_F(WhyAboutABug, TheFieldListsQuestionsWhileTheUserTypesAndAsksOnEnter) {
   const std::string question = session_.explainer().model().answer.question.text;
   QTest::keyClick(shell_.why(), Qt::Key_Slash);
   QLineEdit* field = shell_.why()->field_editor();
@@ -84,6 +84,7 @@ TEST_F(WhyAboutABug, TheFieldAsksOnEnterAndNotWhileTheUserTypes) {
 
   QTest::keyClicks(field, u"why is k1 gone"_s);
   EXPECT_EQ(session_.explainer().model().answer.question.text, question);
+  EXPECT_NE(shell_.why()->picture().text_twin().find("Why is there no key k1?"), std::string::npos);
 
   QTest::keyClick(field, Qt::Key_Return);
   EXPECT_NE(session_.explainer().model().answer.question.text, question);

@@ -113,7 +113,7 @@ ChangedReplay::ChangedReplay(const ReplaySource& source, RunChange change, std::
       state_(starting_state(source, change_)),
       steps_left_(4 * end +
                   (world().config().program.empty() ? kMaxExtraSteps : kMaxExtraProgramSteps)) {
-  has_failed_ = change_.seed && !edit_;
+  has_failed_ = change_.needs_lines() && !edit_;
   begin_before(edit_ && !change_.seed
                    ? source.scenario()->lines()[edit_->begin()->first].steps.begin + 1
                    : change_.first_step());

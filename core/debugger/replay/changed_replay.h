@@ -34,10 +34,14 @@ struct RunChange {
   std::vector<Flaw> fixed = {};
   std::size_t fixed_from = 0;  // the first step that runs with the fix
   RemedyChange remedy = {};
+  // Faults with another amount, which take their lines' places even if they are omitted. Without lines, the replay
+  // fails. With a seed, it also fails if another member leads when the first of these, or an earlier fault, begins.
+  ScenarioEdit rewritten = {};
   // The lines are played with this seed, and so with other random timeouts. Without lines, the replay fails.
   std::optional<std::uint64_t> seed = {};
 
   std::size_t first_step() const;
+  bool needs_lines() const { return seed || !rewritten.empty(); }
 
   friend auto operator<=>(const RunChange&, const RunChange&) = default;
 };
@@ -117,6 +121,7 @@ class ChangedReplay {
   bool has_reached(std::size_t line) const;
   void take_played_step();
   void pass_line(std::size_t line);
+  bool has_other_leader_at_fault() const;
   void follow_lines();
   BranchOfRun branch_of_lines() const;
   // What the lines that a remedy has added have started.

@@ -52,7 +52,7 @@ bool ChangedReplay::prepares_lines() {
   EditedRun& control = scenario.unedited();
   if (control.has_failed()) {
     edit_.reset();
-    has_failed_ = change_.seed.has_value();
+    has_failed_ = change_.needs_lines();
     begin_before(change_.first_step());
   } else if (control.next_line() <= last_line_with(scenario, line_at(scenario, end_))) {
     control.play_line();
@@ -98,6 +98,16 @@ void ChangedReplay::pass_line(std::size_t line) {
   next_ = source_->scenario()->lines()[line].steps.end + 1;
   delay_ = world().now() - source_->timing(next_ - 1).time;
   acts_ahead_ = 0;
+  if (change_.seed && !change_.rewritten.empty() && has_other_leader_at_fault()) has_failed_ = true;
+}
+
+bool ChangedReplay::has_other_leader_at_fault() const {
+  const auto lines = source_->scenario()->lines().first(change_.rewritten.begin()->first + 1);
+  const auto begins_now = [&](const ReplayedLine& line) {
+    return line.is_fault && line.steps.begin + 1 == next_;
+  };
+  return std::ranges::any_of(lines, begins_now) &&
+         leadership_in(world()).member != source_->leadership_at(next_ - 1).member;
 }
 
 void ChangedReplay::follow_lines() {

@@ -31,6 +31,7 @@ class EditWriter {
   std::optional<ScenarioEdit> write(const RunChange& change) {
     if (!leave_out(change.omitted) || !add_remedy(change.remedy) || !add_fixes(change)) return {};
     for (const std::size_t line : change.idle_lines) edit_.try_emplace(line);
+    for (const auto& [line, texts] : change.rewritten) edit_[line] = texts;
     if (edit_.empty() && !change.seed) return {};
     // After the edit, the messages and lanes that the user picked by hand are no longer there to pick.
     const auto later =

@@ -175,7 +175,7 @@ void Explainer::take_answer() {
   script::add_program_lines(host_.interpreter(), model_.answer);
   chain_ = model_.answer.links;
   list_links();
-  model_.tests = job_->is_done() ? Tests::Done : Tests::Running;
+  model_.tests = model_.answer.is_complete ? Tests::Done : Tests::Running;
   if (job_->is_done()) job_.reset();
   const auto& links = model_.answer.links;
   const auto same = std::ranges::find(links, step, &explain::WhyLink::step);
@@ -193,7 +193,7 @@ void Explainer::list_links() {
 
 bool Explainer::has_work() const {
   if (saved_ && !job_) return true;
-  return is_open_ && (is_stale_ || (job_ && model_.tests == Tests::Running));
+  return is_open_ && (is_stale_ || (job_ && model_.tests != Tests::Canceled));
 }
 
 void Explainer::advance() {
@@ -217,8 +217,12 @@ void Explainer::advance() {
   job_->advance(host_.world().config().program.empty() ? kStepsTestedAtOnce
                                                        : kProgramStepsTestedAtOnce);
   model_.percent_done = job_->percent_done();
-  if (!job_->is_done()) return;
-  take_answer();
+  if (!job_->is_done() && job_->answer().is_complete == model_.answer.is_complete) return;
+  if (model_.answer.is_complete) {
+    model_.answer.margins = std::exchange(job_, std::nullopt)->answer().margins;
+  } else {
+    take_answer();
+  }
   changed();
 }
 

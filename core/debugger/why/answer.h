@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "replay/intervention.h"
+#include "replay/margin.h"
 #include "why/counterfactual.h"
 #include "why/question/link.h"
 #include "why/question/question.h"
@@ -138,7 +139,8 @@ struct WhyAnswer {
   std::string rule;              // or of the safety rule that is off
   std::optional<StateDifference> first_difference;
   std::optional<Counterfactual> with_fix;
-  bool is_complete = false;  // false while the tests run, and after they were canceled
+  std::vector<Margin> margins;  // they are added after the answer is complete
+  bool is_complete = false;     // false while the tests run, and after they were canceled
   std::size_t replays = 0;
 
   friend bool operator==(const WhyAnswer&, const WhyAnswer&) = default;

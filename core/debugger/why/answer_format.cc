@@ -9,6 +9,7 @@
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "compat/bug_lookup.h"
+#include "replay/margin_text.h"
 #include "why/answer.h"
 #include "why/markdown.h"
 #include "why/other_run_time.h"
@@ -186,6 +187,7 @@ std::string chain_text(const WhyAnswer& answer) {
 std::string opening_text(const WhyAnswer& answer) {
   std::string out = text("{}\n  {}\n", answer.question.text, answer.sentence);
   for (const std::string& one : answer.verdicts) out += text("  {}\n", one);
+  for (const Margin& one : answer.margins) out += text("  {}\n", margin_text(one));
   return out;
 }
 
@@ -324,7 +326,7 @@ std::string to_json(const WhyAnswer& answer) {
       R"({{"question":{},"step":{},"answer":{},"links":{},"not_causes":{},"notes":{},)"
       R"("bug":{},"rule":{},"first_difference":{},"what_if":{},"with_fix":{},)"
       R"("complete":{},"replays":{},"remedies":{},"subject":{},"result":{},"faults":{},)"
-      R"("result_without_faults":{},"verdicts":{},"stories":{}}})",
+      R"("result_without_faults":{},"verdicts":{},"stories":{},"margins":{}}})",
       json_quoted(answer.question.text), answer.question.position, json_quoted(answer.sentence),
       json_array_of(answer.links, link_json), json_array_of(answer.non_causes, non_cause),
       json_array_of(answer.notes, json_quoted), json_quoted(answer.bug), json_quoted(answer.rule),
@@ -333,13 +335,15 @@ std::string to_json(const WhyAnswer& answer) {
       answer.replays, json_array_of(answer.remedies, remedy_json), subject_json(answer.question),
       json_quoted(answer.result), json_array_of(answer.faults, fault_json),
       answer.result_without_faults ? json_quoted(*answer.result_without_faults) : "null",
-      json_array_of(answer.verdicts, json_quoted), json_array_of(answer.stories, story_json));
+      json_array_of(answer.verdicts, json_quoted), json_array_of(answer.stories, story_json),
+      margins_json(answer.margins));
 }
 
 std::string to_markdown(const WhyAnswer& answer, std::string_view script) {
   std::string out =
       text("## {}\n\n{}\n\n", markdown_text(answer.question.text), markdown_text(answer.sentence));
   for (const std::string& one : answer.verdicts) out += markdown_text(one) + "\n\n";
+  for (const Margin& one : answer.margins) out += markdown_text(margin_text(one)) + "\n\n";
   for (const Story& story : answer.stories) out += story_markdown(story);
   std::size_t number = 0;
   for (const WhyLink& link : answer.links) {

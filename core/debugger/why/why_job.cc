@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "narration/invariant_text.h"
+#include "replay/margin_search.h"
 #include "replay/scenario_replays.h"
 #include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
@@ -30,6 +31,7 @@ enum class JobStage : std::uint8_t {
   Stories,
   Commands,
   Remedies,
+  Margins,
   Done
 };
 
@@ -49,6 +51,7 @@ constexpr auto kJobStages = std::to_array<JobStageRow>({
     {60, 0},
     {70, 300'000},
     {80, 0},
+    {99, 0},
     {100, 0},
 });
 
@@ -141,6 +144,7 @@ struct WhyJob::Work {
   std::optional<ReplaySource> source = {};
   std::unique_ptr<Trials> trials = {};
   std::unique_ptr<RemedySearch> remedies = {};
+  std::optional<MarginSearch> margins = {};
   std::optional<RunChange> fix = {};
   std::optional<Counterfactual> with_fix = {};
   std::vector<Intervention> faults = {};
@@ -180,6 +184,7 @@ void WhyJob::Work::advance(std::size_t steps) {
 
 std::size_t WhyJob::Work::advance_stage(std::size_t steps) {
   if (!source->is_done()) return source->advance(steps);
+  if (margins) return margins->advance(steps);
   if (const auto next = std::ranges::find(recorders, false, &EventRecorder::is_done);
       next != recorders.end())
     return next->advance(steps);
@@ -208,6 +213,10 @@ void WhyJob::Work::try_stage() {
     case JobStage::Commands: test_commands(); break;
     case JobStage::Remedies:
       if (remedies && !remedies->is_done()) return;
+      break;
+    case JobStage::Margins:
+      if (!margins->is_done()) return;
+      answer.margins = margins->margins();
       break;
     case JobStage::Done: return;
   }
@@ -245,7 +254,11 @@ void WhyJob::Work::enter(JobStage next) {
     for (const TestedTrigger& one : findings.faults.triggers) steps.push_back(one.what.step());
     remedies = std::make_unique<RemedySearch>(*source, answer.question, std::move(steps));
   }
-  if (stage != JobStage::Done) return;
+  if (stage != JobStage::Margins) return;
+  std::vector<Intervention> causes;
+  for (const ComparedFault& one : findings.comparison.with_role(FaultRole::Needed))
+    causes.push_back(one.what);
+  margins.emplace(*source, trials->goal(), std::move(causes));
   answer = tested_chain(timeline, std::move(answer), findings);
   answer.with_fix = std::move(with_fix);
   if (remedies) answer.remedies = remedies->remedies();

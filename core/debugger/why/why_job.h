@@ -55,7 +55,7 @@ class WhyJob {
   bool is_done() const;
   // An estimate from 0 to 100 that never decreases.
   unsigned percent_done() const;
-  // It changes once, when the job is done.
+  // It changes when it is complete, and once more when the job is done and has added the margins.
   const WhyAnswer& answer() const;
 
  private:

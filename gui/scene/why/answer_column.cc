@@ -8,6 +8,7 @@
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/why/why_view.h"
 #include "narration/key_and_entry_format.h"
+#include "replay/margin_text.h"
 #include "why/short_answer.h"
 
 namespace orrery::scene {
@@ -62,6 +63,8 @@ AnswerColumn::AnswerColumn(const WhyModel& model, const Scene& scene, const Canv
   } else {
     add_chain();
   }
+  for (const explain::Margin& one : answer_.margins)
+    paragraph(explain::margin_text(one), Color::Text, Face::Label);
   if (!answer_.stories.empty() || !answer_.remedies.empty() || model_.shows_details) {
     add_button({model_.shows_details ? "Hide the details" : "Show the details", "why details"},
                Icon::Question, px(kWhyMargin));

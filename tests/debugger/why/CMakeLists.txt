@@ -7,6 +7,7 @@ orrery_check(explain_worded_questions ${CMAKE_CURRENT_SOURCE_DIR}/worded_questio
 orrery_check(explain_subjects ${CMAKE_CURRENT_SOURCE_DIR}/subject_test.py $<TARGET_FILE:orrery>)
 orrery_check(explain_two_runs ${CMAKE_CURRENT_SOURCE_DIR}/two_runs_test.py $<TARGET_FILE:orrery> --count 18)
 orrery_check(explain_experiments ${CMAKE_CURRENT_SOURCE_DIR}/experiments_test.py $<TARGET_FILE:orrery> --count 6)
+orrery_check(explain_margins ${CMAKE_CURRENT_SOURCE_DIR}/margins_test.py $<TARGET_FILE:orrery> --count 6)
 orrery_check(explain_answers ${CMAKE_CURRENT_SOURCE_DIR}/answers_test.py $<TARGET_FILE:orrery>)
 # Seed 5 has three puts in one batch.
 orrery_check(explain_band_oracle ${CMAKE_CURRENT_SOURCE_DIR}/truth/band_oracle.py $<TARGET_FILE:orrery> --first 3 --runs 3)

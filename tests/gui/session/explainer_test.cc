@@ -212,6 +212,35 @@ TEST_F(WhyInTheWindow, TypedWordsAreAnsweredWithTheirReadingAndTheAnswerStays) {
   EXPECT_EQ(why().model().answer.question.text, question);
 }
 
+TEST_F(WhyInTheWindow, TheRunsQuestionsAreFilteredAsTheUserTypes) {
+  time_out_a_put();
+  ask();
+  const std::string answer = shown("why");
+  const std::string verb = draw("why").fields.at(0).draft_verb;
+  why().apply(verb + " put");
+  EXPECT_THAT(shown("why"), HasSubstr("fail with \"context deadline exceeded\""));
+  EXPECT_THAT(shown("why"), Not(HasSubstr("backend file")));
+  click("why", "Back to the answer");
+  EXPECT_EQ(shown("why"), answer);
+
+  why().apply(verb + " database size");
+  click("why", "backend file");
+  finish();
+  EXPECT_TRUE(holds_alternative<explain::FileSizeTopic>(why().model().answer.question.topic));
+  EXPECT_EQ(draw("why").fields.at(0).text, "database size");
+}
+
+TEST_F(WhyInTheWindow, TheMarginFollowsTheWholeAnswer) {
+  on_.type("cluster 3|settle|disk n1 slow 6s|crash n2");
+  on_.execute("put color blue --endpoints=n3");
+  why().apply("why words request");
+  while (!why().model().answer.is_complete) why().advance();
+  EXPECT_EQ(why().model().tests, scene::WhyModel::Tests::Done);
+  EXPECT_TRUE(why().model().answer.margins.empty());
+  finish();
+  EXPECT_THAT(shown("why"), HasSubstr("Margin: the scenario survives"));
+}
+
 TEST_F(WhyInTheWindow, WordsThatFitNothingOfferTheRunsQuestions) {
   time_out_a_put();
   why().apply("why words purple elephants");

@@ -57,3 +57,8 @@ endif()
 orrery_check(start ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/start_test.py)
 orrery_check(probes_or_failure ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/compile_probed_test.py)
 orrery_check(projects ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/projects/working_copy_test.py PROPERTIES LABELS projects)
+if(TARGET orrery-sandbox)
+  set_target_properties(orrery-sandbox PROPERTIES EXCLUDE_FROM_ALL OFF)
+  orrery_check(project_submissions ${ORRERY_TEST_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/projects/submission_test.py
+    PROPERTIES LABELS projects ENVIRONMENT "ORRERY_SANDBOX=$<TARGET_FILE:orrery-sandbox>;CXX=${CMAKE_CXX_COMPILER}")
+endif()

@@ -13,6 +13,7 @@ import tempfile
 from dataclasses import dataclass
 
 from project import FOLDER, ROOT, Project, ProjectError, Stage
+from sandbox import Limits, Sandbox
 
 RUNS = "build/failures"
 CLUSTER = "orrery-plain"
@@ -84,19 +85,26 @@ def readable(output: str) -> str:
     return output.replace(f"{ROOT}/", "").replace("../../", "").strip()
 
 
-def run_limited(command: list[str], seconds: int, lines: str = "", is_sanitized: bool = False) -> tuple[bool, str]:
+def run_limited(
+    command: list[str], seconds: int, lines: str = "", is_sanitized: bool = False, sandbox: Sandbox | None = None
+) -> tuple[bool, str]:
     """Returns whether it succeeded, and its output. A student's loop may never end, and may allocate or print on its way."""
+    if sandbox:
+        command = sandbox.around_run(command, lines, Limits(seconds, MEMORY_BYTES, FILE_BYTES), ROOT / RUNS)
     with tempfile.TemporaryFile() as file:
         try:
             status = subprocess.run(
                 command, cwd=ROOT, input=lines.encode(), stdout=file, stderr=file,
-                timeout=60 * seconds, preexec_fn=lambda: set_limits(seconds, is_sanitized),
+                timeout=None if sandbox else 60 * seconds,
+                preexec_fn=None if sandbox else lambda: set_limits(seconds, is_sanitized),
             ).returncode  # fmt: skip
         except subprocess.TimeoutExpired:
-            return False, f"{ENDLESS} {60 * seconds} s, and hardly used the CPU. Look for a call that blocks."
+            status = -signal.SIGALRM
         file.seek(0)
         output = readable(file.read().decode(errors="replace"))
-    if status == -signal.SIGXCPU:
+    if status == -signal.SIGALRM:
+        output += f"\n{ENDLESS} {60 * seconds} s, and hardly used the CPU. Look for a call that blocks."
+    elif status == -signal.SIGXCPU:
         output += f"\n{ENDLESS} {seconds} s of CPU time. Look for an endless loop."
     elif status == -signal.SIGXFSZ:
         output += f"\nIt printed more than {FILE_BYTES >> 20} MB."
@@ -110,10 +118,14 @@ def under_gdb(command: list[str]) -> str:
 
 
 class Checker:
-    def __init__(self, project: Project) -> None:
-        self.project = project
+    def __init__(self, project: Project, sandbox: Sandbox | None = None) -> None:
+        """Without a sandbox, the project's files are the user's own."""
+        self.project, self.sandbox = project, sandbox
         self.build_failures: dict[str, str] = {}
         self.has_looped = False
+
+    def run_program(self, command: list[str], seconds: int, lines: str = "", is_sanitized: bool = False) -> tuple[bool, str]:
+        return run_limited(command, seconds, lines, is_sanitized, self.sandbox)
 
     def seconds_for(self, test: Case) -> int:
         if is_long(test):
@@ -124,6 +136,8 @@ class Checker:
         """Shows the progress. If the build fails, it returns the compiler's messages."""
         if program not in self.build_failures:
             command, messages = [str(FOLDER / "build"), program, *self.project.files], ""
+            if self.sandbox:
+                command = self.sandbox.around_build(command)
             with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, errors="replace") as build:
                 for line in build.stdout or []:
                     if line.startswith(("building: ", "note: ")):
@@ -145,7 +159,7 @@ class Checker:
     def test(self, case: Case) -> Result:
         """Each test has its own process, so that a crash fails only that test."""
         command = [f"build/module/bin/{case.program}", f"--gtest_filter={case.name}", "--gtest_brief=1"]
-        succeeded, output = run_limited(command, self.seconds_for(case))
+        succeeded, output = self.run_program(command, self.seconds_for(case))
         self.has_looped |= ENDLESS in output
         if succeeded and "[  PASSED  ] 1 test" in output:
             return Result(case.name)
@@ -159,7 +173,7 @@ class Checker:
             print(f"note: this compiler cannot build with AddressSanitizer, so memory errors go unnoticed. {messages}")
             return ""
         command = ["env", f"ASAN_OPTIONS={SANITIZER}", f"build/module/bin/{program}", f"--gtest_filter={case.name}"]
-        return run_limited(command, self.seconds_for(case) * (1 if self.has_looped else 4), is_sanitized=True)[1]
+        return self.run_program(command, self.seconds_for(case) * (1 if self.has_looped else 4), is_sanitized=True)[1]
 
     def record(self, case: Case, seed: str = "") -> str:
         """Repeats a failing test with probes, or only its random run with this seed. Returns the events for call_trace.py."""
@@ -171,7 +185,7 @@ class Checker:
         with tempfile.NamedTemporaryFile() as calls:
             seconds = self.seconds_for(case) * (1 if self.has_looped else 20)
             settings = [f"ORRERY_CALLS={calls.name}", *[f"ORRERY_ONLY_SEED={seed}"] * bool(seed)]
-            run_limited(["env", *settings, f"build/module/bin/{program}", *arguments], seconds)
+            self.run_program(["env", *settings, f"build/module/bin/{program}", *arguments], seconds)
             events = calls.read().decode(errors="backslashreplace")
         if not events:
             raise ProjectError(f"with probes, no failure was recorded. Look for undefined behavior, or use: {other_way}")
@@ -182,7 +196,7 @@ class Checker:
         (ROOT / RUNS).mkdir(parents=True, exist_ok=True)
         (ROOT / run).unlink(missing_ok=True)
         command = [f"build/bin/{CLUSTER}", "play", f"labs/projects/{self.project.name}/{case.name}", "--quiet"]
-        succeeded, output = run_limited([*command, "--save", run], SCRIPT_SECONDS)
+        succeeded, output = self.run_program([*command, "--save", run], SCRIPT_SECONDS)
         if succeeded:
             return Result(case.name)
         if not (ROOT / run).exists():
@@ -194,12 +208,12 @@ class Checker:
             verb, _, expression = (ROOT / command[2]).read_text().split("\n")[int(failed[1]) - 1].partition(" ")
             if verb == "expect":
                 lines += f"pin {expression}\nsave {run}\n"
-        violations = run_limited([command[0], "console", run], SCRIPT_SECONDS, lines)[1]
+        violations = self.run_program([command[0], "console", run], SCRIPT_SECONDS, lines)[1]
         return Result(case.name, f"{output}\n" + re.sub(r"\n +pin .*", "", violations), f"./labs/start {run}")
 
     def fuzz(self, case: Case) -> Result:
         # The limit is for each process, and the fuzzer would replace a worker that reaches it.
         command = [f"build/bin/{CLUSTER}", *case.check, "--workers", "1", "--save", RUNS]
-        succeeded, output = run_limited(command, FUZZ_SECONDS)
+        succeeded, output = self.run_program(command, FUZZ_SECONDS)
         saved = re.search(r"^saved (.*)$", output, re.MULTILINE)
         return Result(case.name, "" if succeeded else output, f"./labs/start {saved[1]}" if saved else under_gdb(command))

@@ -1,45 +1,21 @@
-"""Checks a student's files in the teacher's working copy."""
+"""Puts a student's files into the teacher's working copy while they are checked."""
 
-import os
-import resource
 import shutil
 import subprocess
-import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from project import ROOT, Project, ProjectError, edition_in
-
-# What a submission prints goes back to its author, so it inherits only what the build needs.
-VARIABLES = (
-    "PATH HOME LANG LC_ALL LC_CTYPE TZ TMPDIR LD_LIBRARY_PATH LIBRARY_PATH CPATH "
-    "CXX CCACHE_DIR CMAKE_BUILD_PARALLEL_LEVEL ORRERY_DEPENDENCIES"
-)
-MORE_TASKS = 1024  # processes and threads
-
-
-def task_limit() -> int:
-    """The kernel counts all of the user's tasks, so the limit begins at the number that the system has now."""
-    wanted = int(Path("/proc/loadavg").read_text("ascii").split()[3].partition("/")[2]) + MORE_TASKS
-    most = resource.getrlimit(resource.RLIMIT_NPROC)[1]
-    return wanted if most == resource.RLIM_INFINITY else min(wanted, most)
-
-
-def run_check(arguments: list[str]) -> int:
-    tasks = task_limit()
-    return subprocess.run(
-        [sys.executable, "-B", str(ROOT / "labs/projects/check"), *arguments],
-        env={name: os.environ[name] for name in VARIABLES.split() if name in os.environ},
-        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NPROC, (tasks, tasks)),
-        check=False,
-    ).returncode
+from sandbox import BUILD, Sandbox
+from stage_checks import CLUSTER, Checker
 
 
 def git(*arguments: str) -> bytes:
     return subprocess.run(["git", "-C", str(ROOT), *arguments], capture_output=True, check=False).stdout
 
 
-def grade_submission(project: Project, submission: Path, arguments: list[str]) -> int:
-    """Runs `check` with the submitted files in place of this copy's own, and returns its status."""
+def check_usable(project: Project, submission: Path) -> None:
     manifest = submission / "labs/projects" / project.name / "stages.ini"
     if manifest.is_file() and edition_in(manifest) != project.edition:
         raise ProjectError(
@@ -48,11 +24,23 @@ def grade_submission(project: Project, submission: Path, arguments: list[str]) -
         )
     if missing := [file for file in project.files if not (submission / file).is_file()]:
         raise ProjectError(f"{submission} lacks {', '.join(missing)}; expected a copy of the student's working copy")
+    # An archive can hold a link to one of the teacher's files, which the compiler's messages would then quote.
+    if links := [file for file in project.files if not (submission / file).resolve().is_relative_to(submission.resolve())]:
+        raise ProjectError(f"in {submission}, {', '.join(links)} links to a file outside; expected the student's own file")
     if git("status", "--porcelain", "--", *project.files):
         raise ProjectError("this working copy has your own changes. Commit them, or check submissions in another one")
+
+
+@contextmanager
+def submitted(project: Project, submission: Path) -> Iterator[Checker]:
+    """Yields a checker that builds and runs only in the sandbox. Afterward, no program holds the submitted code."""
+    check_usable(project, submission)
+    checker = Checker(project, Sandbox(project))
     try:
         for file in project.files:
             shutil.copyfile(submission / file, ROOT / file)
-        return run_check(arguments)
+        yield checker
     finally:
         git("checkout", "HEAD", "--", *project.files)
+        for program in (BUILD / "bin/orrery", BUILD / "bin" / CLUSTER, *BUILD.glob("module/bin/*")):
+            program.unlink(missing_ok=True)

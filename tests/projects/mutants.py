@@ -20,6 +20,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "labs/projects"))
+import chosen_python  # noqa: E402, F401
 from broken_rules import BROKEN_RULES  # noqa: E402
 from project import Project, project_names, read_project  # noqa: E402
 from stage_checks import CLUSTER, LONG_TEST_SECONDS, TEST_SECONDS_AFTER_A_LOOP, cases_of, is_long  # noqa: E402

@@ -13,6 +13,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "labs/projects"))
+import chosen_python  # noqa: E402, F401
 from mistakes import MISTAKES  # noqa: E402
 from project import project_names, read_project  # noqa: E402
 from working_copy import emptied_files, functions_by_file  # noqa: E402

@@ -1,7 +1,6 @@
 """Checks, without a build, that the projects and the tutorial fit the source, and how a working copy is made."""
 
 import fnmatch
-import os
 import re
 import shutil
 import subprocess
@@ -9,7 +8,6 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
-from unittest import mock
 from xml.etree import ElementTree
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -20,7 +18,6 @@ from memory_errors import describe_memory_error  # noqa: E402
 from mistakes import MISTAKES  # noqa: E402
 from project import ProjectError, project_names, read_project, saved_text  # noqa: E402
 from stage_checks import Case, Checker, cases_of, run_limited  # noqa: E402
-from submission import task_limit  # noqa: E402
 from tutorial import blocks, edited  # noqa: E402
 from working_copy import emptied_files, functions_by_file  # noqa: E402
 
@@ -160,39 +157,22 @@ class WorkingCopy(unittest.TestCase):
             self.assertEqual((report.get("failures"), report.get("errors")), (str(len(names)), "0"))
             self.assertIn(reason, report.findtext(".//failure"))
 
-    def test_a_submission_of_this_edition_is_graded_and_leaves_the_working_copy_as_it_was(self):
+    def test_check_restarts_in_the_python_that_was_fetched_if_the_systems_is_too_old(self):
+        if run("/usr/bin/env", "/usr/bin/python3", "-c", "import sys; sys.exit(sys.version_info >= (3, 14))").returncode != 0:
+            self.skipTest("the system has no older Python")
         with tempfile.TemporaryDirectory() as scratch:
-            copy, submission = Path(scratch) / "copy", Path(scratch) / "submission"
-            start("mvcc", copy)
-            check = [copy / "labs/projects/check", "--submission"]
-            files, manifest = read_project("mvcc").files, "labs/projects/mvcc/stages.ini"
-            # In place of the compiler, this shows which file it was given.
-            script = f'cd "$(dirname "$0")/../.."; echo FAILED: a.o; echo "a.cc:1: error: $(tail -n 1 {files[0]})"'
-            (copy / "labs/projects/build").write_text(f"#!/bin/sh\n{script}; exit 1\n")
-            for file in [*files, manifest]:
-                (submission / file).parent.mkdir(parents=True, exist_ok=True)
-                (submission / file).write_text((copy / file).read_text() + "# submitted\n")
-            self.assertIn("error: # submitted", run(*check, submission, "1").stdout)
-            self.assertEqual(run("git", "-C", copy, "diff", "--name-only").stdout, "labs/projects/build\n")
-
-            self.assertIn("lacks core/cluster/mvcc/", run(*check, scratch).stderr)
-            shutil.copytree(submission, copy, dirs_exist_ok=True)
-            self.assertIn("has your own changes", run(*check, submission).stderr)
-            (submission / manifest).write_text("[project]\n")
-            self.assertIn("another edition", run(*check, submission).stderr)
-
-    def test_a_submission_gets_none_of_the_teachers_variables_and_a_limit_on_processes(self):
-        with tempfile.TemporaryDirectory() as scratch:
-            copy, submission = Path(scratch) / "copy", Path(scratch) / "submission"
-            start("mvcc", copy)
-            # In place of the compiler, this shows what the submission's build and tests inherit.
-            script = 'echo FAILED: a.o; echo "token=$COURSE_TOKEN compiler=$CXX processes=$(ulimit -H -u)"; exit 1'
-            (copy / "labs/projects/build").write_text(f"#!/usr/bin/env bash\n{script}\n")
-            shutil.copytree(copy / "core/cluster/mvcc", submission / "core/cluster/mvcc")
-            with mock.patch.dict(os.environ, COURSE_TOKEN="made-up", CXX="my-compiler"):
-                printed = run(copy / "labs/projects/check", "--submission", submission, "1").stdout
-            self.assertIn("token= compiler=my-compiler", printed)
-            self.assertLess(int(re.findall(r"processes=(\d+)", printed)[0]), task_limit() + 1000)
+            copy = Path(scratch)
+            shutil.copytree(ROOT / "labs/projects", copy / "labs/projects")
+            (copy / ".project").write_text("mvcc\n")
+            check = ["/usr/bin/python3", copy / "labs/projects/check", "--files"]
+            # In a new working copy, the set-up has yet to fetch it.
+            (copy / "core/cmake/setup").mkdir(parents=True)
+            tools = copy / "build/toolchain/bin"
+            fetch = f"mkdir -p {tools}; ln -s {sys.executable} {tools}/python3; PATH={tools}:$PATH"
+            (copy / "core/cmake/setup/setup.sh").write_text(f"provide_core_dependencies() {{ {fetch}; }}\n")
+            self.assertEqual(run(*check).stdout.split(), read_project("mvcc").files)
+            shutil.rmtree(copy / "core")
+            self.assertEqual(run(*check).stdout.split(), read_project("mvcc").files)
 
     def test_wrong_use_says_what_would_be_right(self):
         self.assertIn("the projects are: leases-auth, mvcc, watch", start("raft").stderr)

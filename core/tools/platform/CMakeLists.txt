@@ -32,3 +32,17 @@ endif()
 # Where the checkout is, for a program that was not installed.
 target_include_directories(orrery_platform PRIVATE ${PROJECT_BINARY_DIR}/generated)
 target_include_directories(orrery_platform SYSTEM PRIVATE ${ORRERY_EDITLINE_INCLUDE})
+
+# The sandbox as a program, for labs/projects/check. It links none of the libraries, because they hold students' code.
+set(sandbox_base assert.cc result.cc strings/split.cc text.cc)
+list(TRANSFORM sandbox_base PREPEND ${PROJECT_SOURCE_DIR}/core/base/)
+add_executable(orrery-sandbox EXCLUDE_FROM_ALL ${sandbox_base} files.cc system_calls.cc system_layer_${system}.cc
+  sandbox/child_process.cc sandbox/environment.cc sandbox/filesystem_jail.cc sandbox/resource_limits.cc sandbox/sandbox.cc
+  sandbox/sandbox_main.cc sandbox/seccomp_filter.cc)
+target_include_directories(orrery-sandbox PRIVATE ${ORRERY_INCLUDE_ROOTS} ${PROJECT_BINARY_DIR}/generated)
+target_compile_definitions(orrery-sandbox PRIVATE $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
+target_link_libraries(orrery-sandbox PRIVATE orrery_warnings fmt::fmt ${seccomp})
+orrery_unity(orrery-sandbox)
+# Some functions of these files are unused here, and call into files that are left out.
+target_compile_options(orrery-sandbox PRIVATE -ffunction-sections -fdata-sections)
+target_link_options(orrery-sandbox PRIVATE $<IF:$<PLATFORM_ID:Darwin>,-dead_strip,LINKER:--gc-sections>)

@@ -9,7 +9,7 @@ orrery_library(cli
     files/check_history.cc files/export.cc files/join_recordings.cc files/open_data_dirs.cc files/share_as_html.cc fuzz/external_client_run.cc
     fuzz/fuzz.cc fuzz/fuzz_client.cc fuzz/merge_fuzz_reports.cc fuzz/fuzz_seed.cc fuzz/fuzz_script.cc
     fuzz/fuzz_premises.cc fuzz/go_raft_campaign.cc fuzz/coverage_report.cc fuzz/find_groups.cc fuzz/seed_batch.cc
-    mirror/client_program_replay.cc mirror/compare_with_etcd.cc
+    course/python_choice.cc mirror/client_program_replay.cc mirror/compare_with_etcd.cc
     control/control_script.cc control/control_server.cc
   USES base raft_script sim datadir console terminal scenario outcomes platform node_runner fuzz course net net_server net_live
     net_client etcd exporter importer mirror function_grader raft_grader gradebook authoring)

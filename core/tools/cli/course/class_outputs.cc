@@ -4,6 +4,7 @@
 #include <memory>
 
 #include "base/text.h"
+#include "cli/course/python_choice.h"
 #include "cli/print.h"
 #include "course/function_grader/earlier_form.h"
 #include "course/function_grader/exercise_source.h"
@@ -14,8 +15,6 @@
 #include "course/gradebook/test_reports.h"
 #include "platform/files.h"
 #include "platform/sandbox/child_process.h"
-#include "platform/sandbox/interpreter_shims.h"
-#include "platform/system_calls.h"
 #include "platform/system_layer.h"
 #include "platform/user_directories.h"
 
@@ -69,8 +68,7 @@ Result<course::Download> classroom_download(const std::string& folder,
                                             const std::vector<course::Lab>& labs,
                                             const course::ExpectedWork& expected) {
   const auto submissions = std::make_shared<platform::TempDirectory>();
-  const std::string chosen = platform::variable("ORRERY_PYTHON");
-  std::vector<std::string> command{chosen.empty() ? platform::in_path("python3") : chosen,
+  std::vector<std::string> command{python_with("json"),
                                    "-B",
                                    platform::share_folder() + "/gui/classroom/export_work.py",
                                    platform::own_executable(),

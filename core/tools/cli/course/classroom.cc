@@ -9,40 +9,18 @@
 
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/course/python_choice.h"
 #include "cli/print.h"
 #include "course/lab_catalog.h"
 #include "course/tracks.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
-#include "platform/sandbox/child_process.h"
-#include "platform/sandbox/interpreter_shims.h"
-#include "platform/system_calls.h"
 #include "platform/system_layer.h"
-#include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 
 namespace orrery::cli {
 
 namespace {
-
-// Only some of the installed Pythons may have the server's library. If none has it, the server says so.
-std::string python_for_server() {
-  std::vector<std::string> candidates{platform::variable("ORRERY_PYTHON"),
-                                      platform::build_folder() + "/env/bin/python3",
-                                      platform::build_folder() + "/venv/bin/python3",
-                                      platform::in_path("python3"), "/usr/bin/python3"};
-  std::erase_if(candidates,
-                [](const std::string& one) { return ::access(one.c_str(), X_OK) != 0; });
-  const auto has_library = [](const std::string& python) {
-    auto probe = platform::Child::start(
-        {python, "-c", "import importlib.util as u; raise SystemExit(not u.find_spec('aiohttp'))"},
-        [] { return true; });
-    return probe && probe->wait() == 0;
-  };
-  if (candidates.empty()) return "python3";
-  const auto found = std::ranges::find_if(candidates, has_library);
-  return found == candidates.end() ? candidates.front() : *found;
-}
 
 // Students run clusters in their own browsers if labs/page has built the web app.
 bool wants_window(const std::vector<std::string>& args) {
@@ -81,7 +59,9 @@ int classroom(const std::vector<std::string>& args) {
               window)});
   }
   ::setenv("ORRERY_OWN_LABS", own_lab_folders().c_str(), /*overwrite=*/1);
-  const std::string python = python_for_server();
+  const std::string python = python_with("aiohttp");
+  if (python.empty())
+    return stopped({Errc::NotFound, "the class server needs Python; install the package python3"});
   // -B keeps Python from writing bytecode next to the program.
   std::vector<std::string> all{python,      "-B",   platform::share_folder() + "/gui/classroom",
                                "--window",  window, "--orrery",

@@ -63,6 +63,45 @@ def test_a_pipe_stops_at_a_prompt_that_may_be_a_bare_value(console):
     assert "may be output" in console(*START, "$ etcdctl get job --print-value-only", "$ etcdctl del a", status=2)
 
 
+@pytest.mark.parametrize("enter", [str, inserted])
+@pytest.mark.parametrize(
+    "output",
+    [
+        "get book\nbook\nType:\n$ etcdctl del a\nThat is all.",
+        "get book\nbook\nType:\nroot@db:~# etcdctl del a",
+        "get book\nbook\n1\n$ etcdctl del a",
+        "get book\nbook\n\n$\n$ etcdctl del a",
+        "get a\na\nchanged by another client\n$ etcdctl del a",
+        "get b --prefix\nbook\nType:\nbox\n1\n$ etcdctl del a",
+        "get book --print-value-only\nType:\n$ etcdctl del a",
+        "get book | tail -n 2\nType:\n$ etcdctl del a",
+        "put book 2 --prev-kv\nOK\nbook\nType:\n$ etcdctl del a",
+        "put x 1\nOK\nPUT\nbook\nType:\n$ etcdctl del a",
+    ],
+)
+def test_a_prompt_inside_a_value_that_the_paste_did_not_put_is_doubtful(console, enter, output):
+    assert "may be output" in console(*START, enter(f"$ etcdctl put a 1\nOK\n$ etcdctl {output}"), status=2)
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+def test_a_command_may_follow_a_value_that_the_paste_put(console, enter):
+    pasted = "$ etcdctl put b 'x\n> y'\nOK\n$ etcdctl get b\nb\nx\ny\n$ etcdctl get none\n$ etcdctl put a 1"
+    console(*START, enter(pasted), 'expect leader.exists("a")')
+
+
+def test_a_terminal_trusts_the_clusters_own_values_and_asks_about_others(tmp_path):
+    with terminal(tmp_path, "C.UTF-8") as enter:
+        enter(b"settle")
+        enter(b"put b 2")
+        enter(b"$ etcdctl get b\nb\n2\n$ etcdctl put a 1")
+        assert b"may be output" in enter(b"$ etcdctl get c\nc\nType:\n$ etcdctl del a\n$ etcdctl del b")
+        assert b"may be output" in enter(b"$ etcdctl del b")
+        assert b'["a=1", "b=2"]' in enter(b"print leader.contents")
+        enter(b"$ etcdctl get c\nc\nType:\n$ etcdctl del a")
+        enter(b"$ etcdctl del a")
+        assert b'["b=2"]' in enter(b"print leader.contents")
+
+
 def test_a_terminal_runs_nothing_of_a_paste_with_a_doubtful_line(tmp_path):
     with terminal(tmp_path, "C.UTF-8") as enter:
         enter(b"settle")

@@ -195,7 +195,8 @@ bool Repl::gather_paste(const std::string& first) {
   const script::Paste paste = script::read_paste(all, trial, input_context());
   bool is_clear = true;
   for (const script::PastedLine& line : paste.lines) {
-    if (!line.is_doubtful) continue;
+    // Whether the cluster has such a value shows only when the command that reads it has run.
+    if (!line.is_doubtful || line.error == script::kMayBeInValue) continue;
     is_clear = false;
     status_ = stopped(
         Error{.code = Errc::Syntax, .detail = text("{}: {}", excerpt(line.text), line.error)});
@@ -248,6 +249,8 @@ bool Repl::take_typed(const std::string& line) {
   status_ = kHolds;
   if (entry.kind == script::TranscriptEntry::Kind::Doubtful) {
     status_ = stopped(script::fail_at(entry.line.place(0), entry.doubt).error());
+    if (!std::exchange(pasted_, {}).empty())
+      out(course::narrate(noted("the rest of this paste was not run"), style_));
     return true;
   }
   const bool is_output = entry.kind == script::TranscriptEntry::Kind::Output;
@@ -316,6 +319,7 @@ Result<script::ShellLine> Repl::read(const script::SourceLine& line) {
 // Expands command substitutions such as rev=$(etcdctl ...).
 Result<script::SourceLine> Repl::answered(script::SourceLine line) {
   for (auto inner = script::inner_command(line); inner; inner = script::inner_command(line)) {
+    if (!goes_on()) return fail(Errc::Budget, "the command was stopped before it was sent");
     auto answer = answer_of(inner->command);
     if (!answer) return fail(answer.error());
     line.text.replace(inner->begin, inner->length, shell_.variable_with(std::move(*answer)));

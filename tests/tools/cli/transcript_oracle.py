@@ -4,8 +4,8 @@
 usage: transcript_oracle.py ORRERY [TRANSCRIPTS [FIRST_SEED]]
 
 In bash, etcdctl is a function that keeps a store and logs its arguments. The log becomes a script, whose run must have
-the digest of the pasted one, both in the scenario and at the prompt. A paste may instead be marked, and at most 5 % may.
-Some keys exist before the transcript begins, so the reader cannot know their values. Exits with 77 without bash 4.
+the digest of the pasted one, both in the scenario and at the prompt. A paste may instead be marked, and at most 5 % may,
+apart from those that read a value from before the transcript, whose end the reader cannot know. Exits with 77 without bash 4.
 """
 
 import json
@@ -78,9 +78,8 @@ class Session:
 
     def value(self, earlier=False):
         pool = self.dice.choices([PLAIN, TRAPS, RARE_TRAPS], [70, 28, 2])[0]
-        # Nothing tells the second line of an unknown value from a command, so such values are rare here.
-        if earlier and self.dice.random() < 0.8:
-            pool = [one for one in pool if "\n" not in one]
+        if earlier and self.dice.random() < 0.3:
+            return f"{self.dice.choice(PLAIN)}\n{self.prompt}etcdctl del a"
         return self.dice.choice(pool)
 
     def word(self, text):
@@ -169,12 +168,14 @@ def script_line(call):
     return " ".join(word if word in keywords or word.startswith("--") else quoted(word) for word in call)
 
 
-def reads_unknown_bare_value(calls: list[list[str]]) -> bool:
-    """A missing key then looks exactly like a value that begins with the prompt, so the transcript may be marked."""
+def reads_unknown_value(calls: list[list[str]], earlier: dict[str, str]) -> bool:
+    """Any prompt after such a value may be a line of it. Without its key, so may a prompt that follows no value at all."""
     written = set()
     for call in calls:
         _, verb, key, *_ = [*(word for word in call if not word.startswith("--")), ""]
-        if "--print-value-only" in call and key not in written:
+        read = {one for one in earlier if one == key or ("--prefix" in call and one.startswith(key))}
+        prints_values = "--prev-kv" in call or (verb == "get" and not {"--keys-only", "--rev=999"} & {*call})
+        if (prints_values and read - written) or ("--print-value-only" in call and key not in written):
             return True
         if verb in ("put", "del"):
             written.add(key)
@@ -218,14 +219,14 @@ def main():
                 found, error = digest(orrery, folder, [*START, lines])
                 tried[way] += 1
                 if found is None:
-                    marked[way] += not reads_unknown_bare_value(calls)
+                    marked[way] += not reads_unknown_value(calls, session.store)
                     print(f"seed {seed}, {way}, marked: {error}")
                 elif found != meant:
                     wrong += 1
                     print(f"seed {seed}, {way}, WRONG {error}\n{transcript}\nbash ran: {calls}\n")
     for way, number in marked.items():
         percent = 100 * number / max(tried[way], 1)
-        print(f"{way}: {number} of {tried[way]} transcripts are marked for other reasons than a bare value ({percent:.1f} %)")
+        print(f"{way}: {number} of {tried[way]} transcripts are marked for other reasons than an unknown value ({percent:.1f} %)")
     print(f"{wrong} ran other commands than bash")
     return 1 if wrong or marked["scenario"] > 0.05 * count or marked["pipe"] > 0.1 * count else 0
 

@@ -62,6 +62,7 @@ void PastedOutput::begin_command(bool has_prompt) {
   has_prompt_ = has_prompt;
   is_described_ = !has_prompt;
   is_free_text_ = awaits_bare_value_ = awaits_unknown_value_ = is_inside_text_ = false;
+  has_loose_values_ = is_in_value_ = is_in_unknown_value_ = false;
 }
 
 void PastedOutput::expect(const ShellLine& line) {
@@ -87,7 +88,11 @@ void PastedOutput::expect_command(const ShellCommand& command) {
     written_keys_.insert(plain->arguments.text("KEY"));
   if (!is_shown) return;
   if (plain != nullptr) expect_keys(*plain);
-  if (!command.filters.empty()) ranges_.clear();
+  if (row != nullptr && row->block == Block::Txn) has_loose_values_ = true;
+  if (!command.filters.empty()) {
+    has_loose_values_ = has_loose_values_ || std::ranges::any_of(ranges_, &PrintedKeys::has_values);
+    ranges_.clear();
+  }
   is_free_text_ = is_free_text_ || row == nullptr || row->block == Block::Txn ||
                   row->name == "lock" || !command.filters.empty();
 }
@@ -107,7 +112,8 @@ void PastedOutput::expect_keys(const PlainCommand& command) {
   awaits_bare_value_ = true;
   const auto is_read = [&](const std::string& key) { return keys.contains(key); };
   awaits_unknown_value_ = awaits_unknown_value_ || std::ranges::none_of(written_keys_, is_read);
-  is_free_text_ = is_free_text_ || keys.is_prefix || keys.is_endless || !keys.end.empty();
+  if (keys.is_prefix || keys.is_endless || !keys.end.empty())
+    is_free_text_ = has_loose_values_ = true;
 }
 
 void PastedOutput::take_printed(std::string_view output) {
@@ -133,8 +139,23 @@ bool PastedOutput::is_the_key(std::string_view line) const {
 PastedOutput::Chance PastedOutput::chance_of(std::string_view line) const {
   if (lines_due_ > 0) return Chance::Certain;
   if (awaits_bare_value_) return Chance::Likely;
-  const bool is_open = !is_described_ || is_free_text_ || is_inside_text_;
+  const bool is_open = !is_described_ || is_free_text_ || is_inside_text_ || is_in_unknown_value_;
   return is_open || range_with(line) != nullptr ? Chance::Possible : Chance::Unlikely;
+}
+
+bool PastedOutput::is_of_unknown_value(std::string_view line) const {
+  // An empty value leaves no line in `stored_`.
+  const bool is_stored = line.empty() || has_stored(line);
+  if (is_value_due()) {
+    return !(written_keys_.contains(key_) && is_stored) &&
+           !(has_printed(key_) && has_printed(line));
+  }
+  if (lines_due_ > 0 || has_printed(line)) return false;
+  if (awaits_bare_value_ && !line.starts_with("Error: "))
+    return awaits_unknown_value_ || !is_stored;
+  if (is_in_value_) return !is_stored;
+  return has_loose_values_ && !is_stored && !written_keys_.contains(std::string(line)) &&
+         !is_fixed_message(line) && !whole_number(line) && line != "SUCCESS" && line != "FAILURE";
 }
 
 void PastedOutput::take(std::string_view line) {
@@ -144,6 +165,8 @@ void PastedOutput::take(std::string_view line) {
   }
   const bool is_value = lines_due_ > 0 || awaits_bare_value_;
   if (line.empty() && !is_value) return;
+  is_in_unknown_value_ = is_in_unknown_value_ || is_of_unknown_value(line);
+  is_in_value_ = is_in_value_ || is_value_due() || awaits_bare_value_;
   awaits_bare_value_ = false;
   awaits_unknown_value_ &= has_several_commands_;
   if (lines_due_ > 0) {
@@ -151,13 +174,17 @@ void PastedOutput::take(std::string_view line) {
   } else if (line == "PUT" || line == "DELETE") {
     // A watch in the background prints its events after any command.
     lines_due_ = line == "PUT" ? 2 : 1;
+    is_deletion_ = line == "DELETE";
   } else if (const PrintedKeys* keys = is_value ? nullptr : range_with(line)) {
     const bool is_key = !stored_.contains(line) || is_the_key(line);
+    is_deletion_ = false;
     lines_due_ = is_key && keys->has_values && !is_fixed_message(line) ? 1 : 0;
   }
   const bool is_last = ends_a_text(stored_, line) || ends_a_text(printed_, line);
   const bool is_message = !is_value && (is_fixed_message(line) || whole_number(line));
   is_inside_text_ = !is_last && (!is_message || is_inside_text_);
+  is_in_value_ = is_in_value_ && is_inside_text_ && lines_due_ == 0;
+  key_ = line;
 }
 
 }  // namespace orrery::script

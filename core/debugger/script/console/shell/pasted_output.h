@@ -43,6 +43,8 @@ class PastedOutput {
   bool is_the_key(std::string_view line) const;
   // Whether a value may come without its key, and nothing tells what it is, or whether the key exists.
   bool awaits_unknown_value() const { return awaits_unknown_value_; }
+  // Whether the output has had a value that is not known in full. Nothing shows where such a value ends.
+  bool is_in_unknown_value() const { return is_in_unknown_value_; }
 
  private:
   // Each line of some texts, and whether it ends its text.
@@ -61,17 +63,25 @@ class PastedOutput {
   void expect_command(const ShellCommand& command);
   void expect_keys(const PlainCommand& command);
   const PrintedKeys* range_with(std::string_view line) const;
+  bool is_value_due() const { return lines_due_ == 1 && !is_deletion_; }
+  // Whether this line of output is part of a value, and neither the paste nor the simulator accounts for it.
+  bool is_of_unknown_value(std::string_view line) const;
 
   TextLines printed_;
   TextLines stored_;
   std::set<std::string> written_keys_;  // put or deleted by an earlier command
   std::vector<PrintedKeys> ranges_;
-  int lines_due_ = 0;  // of keys and values
+  std::string key_;           // the last line of output, which is a key if a value is due
+  int lines_due_ = 0;         // of keys and values
+  bool is_deletion_ = false;  // so only a key is due
   bool has_prompt_ = false;
   bool is_described_ = true;
   bool is_free_text_ = false;
   bool awaits_bare_value_ = false;
   bool awaits_unknown_value_ = false;
+  bool has_loose_values_ = false;  // any line may be a value, as after a txn or a filter
+  bool is_in_value_ = false;       // the last line was part of a value, and not known to end it
+  bool is_in_unknown_value_ = false;
   bool has_several_commands_ = false;  // so the position of a bare value in their output is unknown
   bool is_inside_text_ = false;        // the last line may not have been the end of its value
 };

@@ -102,7 +102,7 @@ bool begins_transcript(std::string_view line) {
 
 // A comment is followed by commands and comments, and root's prompt by output.
 void TranscriptReader::begin_paste(std::span<const SourceLine> lines) {
-  is_in_paste_ = true;
+  is_in_paste_ = is_first_of_paste_ = true;
   is_hash_prompt_ = false;
   for (std::size_t i = 0; i + 1 < lines.size() && !is_hash_prompt_; ++i) {
     const SourceLine& next = lines[i + 1];
@@ -127,11 +127,19 @@ TranscriptEntry TranscriptReader::take(SourceLine line) {
   normalize_prompt_space(line.text);
   const std::size_t prompt = length_of_prompt(line.text);
   const std::string typed = line.text;
+  const std::string_view bare = trimmed(std::string_view(typed).substr(prompt));
+  const bool is_new_input = std::exchange(is_first_of_paste_, false) || !is_in_paste_;
+  const std::string last_doubted = std::exchange(doubted_, {});
+  if (is_new_input && prompt > 0 && !bare.empty() && bare == last_doubted)
+    output_.begin_command(false);
   TranscriptEntry entry =
       prompt > 0 ? after_prompt(std::move(line), prompt) : without_prompt(std::move(line));
   if (entry.kind == TranscriptEntry::Kind::Output) {
     output_.take(typed);
-  } else if (entry.kind == TranscriptEntry::Kind::Doubtful && entry.doubt == kMayBeOutput) {
+  } else if (entry.kind == TranscriptEntry::Kind::Doubtful && output_.is_in_unknown_value()) {
+    // The lines after it may belong to the value too, so the doubt stays.
+    doubted_ = bare;
+  } else if (entry.doubt == kMayBeOutput) {
     // The user is asked to enter the line again after a prompt, and that must not be doubted too.
     if (prompt > 0) output_.begin_command(true);
     if (prompt == 0 && is_in_paste_) output_.take(typed);
@@ -149,15 +157,19 @@ TranscriptEntry TranscriptReader::after_prompt(SourceLine line, std::size_t prom
   const bool is_known = output_.has_stored(line.text) || output_.has_printed(line.text);
   const bool is_same_prompt =
       without_digits(line.text.substr(0, prompt)) == without_digits(prompt_);
+  const bool is_in_value = output_.is_in_unknown_value();
   const bool may_be_value =
-      chance == Chance::Certain || (is_known && chance != Chance::Unlikely) ||
+      is_in_value || chance == Chance::Certain || (is_known && chance != Chance::Unlikely) ||
       (is_same_prompt ? output_.awaits_unknown_value() : chance == Chance::Likely);
   if (may_be_value && is_known && !is_same_prompt) return output_entry(std::move(line));
   if (may_be_value && !is_same_prompt && !would_run(line.part(prompt)))
     return output_entry(std::move(line));
+  if (is_in_value && trimmed(std::string_view(line.text).substr(prompt)).empty())
+    return output_entry(std::move(line));
   TranscriptEntry entry{.line = std::move(line), .has_prompt = true};
   entry.line.text.replace(0, prompt, std::string(std::max<std::size_t>(prompt, 2) - 2, ' ') + "$ ");
   if (entry.line.text.ends_with("^C")) return doubted(std::move(entry), kCanceledLine);
+  if (is_in_value) return doubted(std::move(entry), kMayBeInValue);
   const bool is_doubtful = may_be_value && !entry.bare_text().empty();
   return is_doubtful ? doubted(std::move(entry), kMayBeOutput) : entry;
 }

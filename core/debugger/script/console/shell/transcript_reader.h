@@ -31,6 +31,12 @@ struct TranscriptEntry {
   std::string bare_text() const;
 };
 
+// Why a line after a value that the paste has not stored is doubtful. A reader that knows the cluster may know better.
+inline constexpr std::string_view kMayBeInValue =
+    "this line may be output of the command before it, because that printed a value which the "
+    "transcript has not put, and a value can have more lines; if it is a command, enter it again "
+    "by itself, or paste the text without that output";
+
 // Whether the line may begin a transcript, so that the lines after it should be read before it runs.
 bool begins_transcript(std::string_view line);
 
@@ -51,7 +57,9 @@ class TranscriptReader {
   bool is_surely_output(std::string_view line) const;
 
   PastedOutput output_;
-  std::string prompt_;  // the last command's; empty = it had none
+  std::string prompt_;   // the last command's; empty = it had none
+  std::string doubted_;  // the last line, if it may be inside a value. Entering it again runs it
+  bool is_first_of_paste_ = false;
   bool is_in_paste_ = false;
   bool is_hash_prompt_ = false;  // in this paste, "# " is root's prompt
 };

@@ -101,6 +101,13 @@ bool is_exempt(const File& file, const Ban& ban) {
   if (file.in("core/tools/course/gradebook")) return word == "<filesystem>";
   // The files of the Source layout are read once, by whichever thread asks first.
   if (file.path == "core/debugger/source/source_lookup.cc") return word == "<mutex>";
+  // The calls that are under way on this thread: of the parser, and of those who may cancel an evaluation.
+  if (file.path == "core/debugger/script/console/syntax/parser.cc" ||
+      file.path == "core/debugger/script/language/expression/cancellation.cc") {
+    return word == "thread_local";
+  }
+  // The format has fractions of microseconds, and one division rounds alike everywhere.
+  if (file.path == "core/debugger/exporter/perfetto.cc") return word == "double";
   // A recording belongs to the debugger.
   if (file.path.starts_with("core/base/probes/recording.")) return ban.is_only_for_state;
   // The callbacks of those who step or check a world.

@@ -10,6 +10,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/parser.h"
 #include "script/labs/hidden_rule.h"
+#include "script/language/expression/cancellation.h"
 #include "script/requests/member_references.h"
 #include "script/requests/password_hashing.h"
 #include "sim/world_lookups.h"
@@ -42,7 +43,9 @@ Outcome Interpreter::execute(const Command& command, std::string line) {
   begin_line(std::move(line));
   const auto* plain = get_if<PlainCommand>(&command.body);
   if (plain != nullptr) outcome().move = plain->row->move;
+  const CancellationScope evaluations([this] { return may_go_on(); });
   auto done = carry_out(command.body);
+  if (evaluations.has_canceled()) done = stopped();
   if (has_trait(command.body, Trait::Nests)) outcome().move = CursorMove::Skip;
   if (lines_ != nullptr) lines().after_command();
   if (!done && !place_of(done.error())) {

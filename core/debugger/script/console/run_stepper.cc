@@ -9,6 +9,7 @@
 #include "script/console/show/history_terms.h"
 #include "script/console/show/program_tracer.h"
 #include "script/console/step_printer.h"
+#include "script/language/expression/cancellation.h"
 #include "script/language/text/duration.h"
 #include "sim/armed_crash.h"
 
@@ -39,6 +40,7 @@ void RunStepper::mark_line(sim::BranchId before) {
 
 Result<void> RunStepper::perform(const sim::Action& action, std::vector<std::string>* notes) {
   if (world().steps() % kUnseen == 0 && !may_go_on()) return stopped();
+  if (CancellationScope::is_canceling()) return stopped();
   if (const auto crash = sim::crash_instead_of(world(), action); !crash.empty()) {
     Result<void> done;
     for (std::size_t i = 0; done && i < crash.size(); ++i) done = perform(crash[i], notes);

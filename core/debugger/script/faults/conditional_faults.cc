@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/syntax/command_table.h"
@@ -22,20 +23,30 @@ bool may_be_injected(const PlainCommand& command) {
          command.arguments.has("ACTION");
 }
 
-Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
-  auto command = parse_command(line_at(place, line));
-  if (const std::size_t at = line.rfind(" for "); !command && at != std::string::npos) {
-    const auto alone = fault_in(place, line.substr(0, at));
-    if (!alone || !parse_duration(line.substr(at + 5))) return fail(command.error());
-    return fail_at(place, text("`{}` is not allowed here: `{}` cannot have a duration, because "
-                               "no command undoes it",
-                               line.substr(at + 1), alone->row->name));
-  }
+Result<PlainCommand> parse_fault(const TextPlace& place, const std::string& line) {
+  const auto command = parse_command(line_at(place, line));
   if (!command) return fail(command.error());
   const auto* plain = get_if<PlainCommand>(&command->body);
   if (plain != nullptr && may_be_injected(*plain)) return *plain;
   return fail_at(place, text("expected a fault such as hold, cut, partition or crash, found {}",
                              quoted(line)));
+}
+
+Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
+  // No fault holds a command, and each failed attempt below would parse all that is nested in it again.
+  if (const CommandRow* row = row_of(line_at(place, line));
+      row != nullptr && row->holds_command()) {
+    return fail_at(place, text("expected a fault such as hold, cut, partition or crash, found {}",
+                               excerpt(line)));
+  }
+  auto fault = parse_fault(place, line);
+  const std::size_t at = line.rfind(" for ");
+  if (fault || at == std::string::npos || !parse_duration(line.substr(at + 5))) return fault;
+  const auto alone = parse_fault(place, line.substr(0, at));
+  if (!alone) return fault;
+  return fail_at(place, text("`{}` is not allowed here: `{}` cannot have a duration, because "
+                             "no command undoes it",
+                             line.substr(at + 1), alone->row->name));
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 orrery_library(language
   SOURCES
-    arguments.cc grammar.cc expression/evaluate.cc expression/expression_check.cc expression/expression_lexer.cc
+    arguments.cc grammar.cc expression/cancellation.cc expression/evaluate.cc expression/expression_check.cc expression/expression_lexer.cc
     expression/expression_parser.cc expression/expression_terms.cc expression/expression_text.cc
     expression/term_suggestions.cc text/document_kind.cc text/duration.cc text/encoding.cc
     text/placeholders.cc text/scanner.cc

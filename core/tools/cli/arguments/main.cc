@@ -17,8 +17,10 @@
 #include "cli/fuzz/fuzz.h"
 #include "cli/print.h"
 #include "cli/trust.h"
+#include "platform/interrupt.h"
 #include "platform/sandbox/filesystem_jail.h"
 #include "script/console/syntax/command.h"
+#include "script/language/expression/cancellation.h"
 #include "serve/etcd/etcd.h"
 #include "sim/students_code.h"
 
@@ -529,6 +531,8 @@ int main(int argc, char** argv) {
   orrery::platform::reserve_standard_streams();
   orrery::ask_for_large_pages();
   orrery::say_when_memory_ends();
+  orrery::script::CancellationScope::set_last_resort(
+      [] { return !orrery::platform::Interrupt::came(); });
   try {
     return orrery::platform::status_after_output(orrery::cli::run(argc, argv));
   } catch (const std::exception& error) {

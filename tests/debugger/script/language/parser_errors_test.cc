@@ -122,16 +122,12 @@ TEST(ParserErrors, NestingDepthIsLimited) {
   constexpr int kDeep = 100'000;
   EXPECT_EQ(error_of("txn if then " + repeated("txn if then ", kDeep) + "get k"),
             "t.crank:1:13: expected a nested transaction in quotes: txn 'if ... then ...'");
-  std::string nested = "if then get k";
-  for (int depth = 0; depth < 9; ++depth) nested = "if then txn " + quoted(nested);
-  EXPECT_TRUE(
-      error_of("txn " + nested).ends_with("transactions may be nested at most 8 levels deep"));
   EXPECT_EQ(error_of(repeated("repeat 1 ", kDeep) + "step"),
-            "t.crank:1:10: commands may be nested at most 20 levels deep");
+            "t.crank:1:460: commands may be nested at most 50 levels deep");
   EXPECT_EQ(error_of("print n1" + repeated(".a", kDeep)),
-            "t.crank:1:209: expected a shorter chain of .NAME lookups, found \".\"");
+            "t.crank:1:2009: expected a shorter expression, found \".\"");
   EXPECT_EQ(error_of("print " + repeated("(", kDeep)),
-            "t.crank:1:57: expected an expression that is nested less deeply, found \"(\"");
+            "t.crank:1:58: expressions may be nested at most 50 levels deep");
 }
 
 TEST(ParserErrors, AnErrorCarriesItsFileLineAndColumn) {

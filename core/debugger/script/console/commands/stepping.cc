@@ -14,11 +14,9 @@
 #include "script/console/show/history_terms.h"
 #include "script/console/show/show_story.h"
 #include "script/console/syntax/earlier_meaning.h"
-#include "script/console/syntax/parser.h"
 #include "script/faults/step_events.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
-#include "script/language/text/scanner.h"
 #include "script/requests/client_submission.h"
 #include "sim/invariants/quiescence_check.h"
 
@@ -190,31 +188,6 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
-// Counts the command lines nested in this one, as in `repeat 3 repeat 3 quietly ...`.
-int lines_within(const std::string& line) {
-  const SourceLine source{.file = {}, .number = 1, .text = line};
-  Scanner scanner(source);
-  int lines = 0;
-  for (; scanner.peek() == "repeat" || scanner.peek() == "quietly"; ++lines) {
-    if (scanner.skip() == "repeat") scanner.skip();
-  }
-  return lines;
-}
-
-// Checks that the nested command line parses.
-Result<void> is_a_line(const Arguments& arguments) {
-  constexpr int kMaxDepth = 20;
-  const Capture& line = *arguments.find("TEXT");
-  if (lines_within(line.text) > kMaxDepth) {
-    return fail_at(line.place, text("commands may be nested at most {} levels deep", kMaxDepth));
-  }
-  SourceLine inner = line_at(line.place, line.text);
-  std::ranges::replace(inner.text, '%', '1');
-  const auto command = parse_command(inner);
-  if (!command) return fail(command.error());
-  return {};
-}
-
 Result<void> repeat(Interpreter& on, const Arguments& arguments) {
   return on.repeat(arguments.count("COUNT", 1), *arguments.find("TEXT"));
 }
@@ -370,16 +343,14 @@ constexpr std::array kSteppingCommands{
                .help = "repeats a command, replacing % with the iteration number; prints only the "
                        "last iteration's output",
                .example = "repeat 1001 put hello %",
-               .act = repeat,
-               .check = is_a_line},
+               .act = repeat},
     CommandRow{
         .name = "quietly",
         .traits = {Trait::Nests},
         .usage = "TEXT",
         .help = "runs a command without echoing it or printing its output; errors are still shown",
         .example = "quietly run 200ms",
-        .act = quietly,
-        .check = is_a_line},
+        .act = quietly},
     CommandRow{
         .name = "settle",
         .traits = {Trait::Waits},

@@ -65,7 +65,7 @@ std::size_t cases_in(const Expression& expression, std::size_t members, std::siz
 
 Result<explain::WhyTopic> condition_topic(const Interpreter& run, const Expression& expression,
                                           bool is_denied) {
-  // Every replay evaluates the condition many times, and an evaluation cannot be interrupted.
+  // Every replay evaluates the condition many times.
   constexpr std::size_t kMaxCases = 4'000;
   if (cases_in(expression, run.world().member_count(), kMaxCases + 1) > kMaxCases) {
     return fail(

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/utf8.h"
+#include "script/language/expression/cancellation.h"
 
 namespace orrery::script {
 
@@ -150,6 +151,7 @@ std::optional<std::size_t> LinePattern::Alternative::longest_at(std::u32string_v
 std::optional<std::pair<std::size_t, std::size_t>> LinePattern::find(std::u32string_view line,
                                                                      std::size_t from) const {
   for (std::size_t at = from; at <= line.size(); ++at) {
+    if (!CancellationScope::poll()) break;
     std::optional<std::size_t> length;
     for (const Alternative& one : alternatives_)
       length = std::max(length, one.longest_at(line, at));

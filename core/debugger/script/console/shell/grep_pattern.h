@@ -26,7 +26,7 @@ class LinePattern {
   // Errors: Syntax, with the unsupported part as the detail.
   static Result<LinePattern> parse(std::string_view text, Syntax syntax);
 
-  // The offset and length of the first match at or after `from`.
+  // The offset and length of the first match at or after `from`. A search that is stopped (cancellation.h) finds none.
   std::optional<std::pair<std::size_t, std::size_t>> find(std::u32string_view line,
                                                           std::size_t from = 0) const;
 

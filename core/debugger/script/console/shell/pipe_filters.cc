@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 #include "script/console/shell/grep_pattern.h"
+#include "script/language/expression/cancellation.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -267,9 +268,13 @@ Result<FilterOutput> filtered(std::string_view input, const SourceLine& source) 
                    text("expected grep, cut, head, tail or awk '{{print $1}}' after |, found {}",
                         excerpt(argv->front().text)));
   }
+  const CancellationScope search([] { return true; });
   auto out = call_of(*row, *argv).and_then([&](const FilterCall& call) {
     return row->apply(input, call);
   });
+  if (search.has_canceled())
+    return fail_at(source.place(argv->front().offset), text("{} was stopped", row->name),
+                   Errc::Budget);
   if (out) return out;
   return fail_at(
       source.place(argv->front().offset),

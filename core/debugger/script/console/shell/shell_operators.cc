@@ -14,6 +14,7 @@
 #include "script/console/syntax/matcher.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/script.h"
+#include "script/language/text/nesting.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 
@@ -37,10 +38,9 @@ bool has_own_syntax(const CommandRow& row) {
 
 // The row of the command that runs, looking through `repeat 3` and `quietly`.
 const CommandRow* innermost_row(const SourceLine& line) {
-  constexpr int kDeepest = 20;
   const CommandRow* row = row_of(line);
   Scanner scanner(line);
-  for (int depth = 0; row != nullptr && row->is(Trait::Nests) && depth < kDeepest; ++depth) {
+  for (int depth = 0; row != nullptr && row->is(Trait::Nests) && depth < kDeepestNesting; ++depth) {
     scanner.skip();
     if (is_count(scanner.peek())) scanner.skip();
     row = row_of(line.part(scanner.offset()));

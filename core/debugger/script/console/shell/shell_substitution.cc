@@ -5,6 +5,7 @@
 
 #include "script/console/shell/shell_operators.h"
 #include "script/console/shell/shell_text.h"
+#include "script/language/expression/cancellation.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -56,6 +57,7 @@ std::vector<ListItem> list_items(const SourceLine& line) {
   // The operators inside a substitution are its own.
   SourceLine outer = line;
   while (const auto inner = inner_command(outer)) {
+    if (!CancellationScope::poll()) return {};
     outer.text.replace(inner->begin, inner->length, inner->length, '_');
   }
   std::vector<ListItem> out;

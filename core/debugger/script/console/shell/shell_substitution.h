@@ -26,6 +26,7 @@ struct ListItem {
 };
 // Splits the line at ";", "&&" and "||" if it has a substitution or an assignment, because each part must then be
 // expanded after the earlier ones have run. Any other line stays whole, so that an error in it runs nothing.
+// A line that Ctrl-C stops here has no items, so that none of it runs.
 // requires: here-documents are inlined (shell_input.h)
 std::vector<ListItem> list_items(const SourceLine& line);
 

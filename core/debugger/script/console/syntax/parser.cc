@@ -10,6 +10,7 @@
 #include "script/console/syntax/matcher.h"
 #include "script/console/syntax/old_spellings.h"
 #include "script/console/syntax/txn_text.h"
+#include "script/language/text/nesting.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/shell_commands.h"
@@ -77,7 +78,19 @@ Result<Head> parse_head(Scanner& scanner) {
   return head;
 }
 
+// The line that a command such as `repeat` runs first.
+Result<Command> parse_first_turn(const Arguments& arguments) {
+  const Capture& inner = *arguments.find("TEXT");
+  SourceLine line = line_at(inner.place, inner.text);
+  std::ranges::replace(line.text, '%', '1');
+  return parse_command(line);
+}
+
 Result<CommandBody> body_of(const CommandRow& row, Arguments arguments) {
+  // So a line that parses is within the limit of nesting when it runs, too.
+  if (row.is(Trait::Nests)) {
+    if (const auto inner = parse_first_turn(arguments); !inner) return fail(inner.error());
+  }
   if (row.check != nullptr) {
     const auto checked = row.check(arguments);
     if (!checked) return fail(checked.error());
@@ -155,8 +168,12 @@ SourceLine ordered(const SourceLine& line) {
 }
 
 Result<Command> parse_as_written(const SourceLine& line, const std::vector<SourceLine>& block) {
+  // Any row's functions may parse a line within this one.
+  thread_local int open_commands = 0;
+  const NestingLevel level(open_commands);
   const SourceLine own = ordered(line);
   Scanner scanner(own);
+  if (level.is_too_deep()) return nested_too_deeply(scanner.place(), "commands");
   const auto head = parse_head(scanner);
   if (!head) return fail(head.error());
   Matcher matcher(scanner, *head->row);
@@ -225,6 +242,8 @@ Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLi
   constexpr std::string_view kHint = "a word in this line has a new name; write: ";
   // The error of a command inside another has the hint already.
   if (command || command.error().detail.contains(kHint)) return command;
+  // Looking for it again at each level would take exponential time.
+  if (const CommandRow* row = row_of(line); row != nullptr && row->is(Trait::Nests)) return command;
   if (const std::string current = in_current_spelling(line.text); current != line.text) {
     return fail_at(place_of(command.error()).value_or(line.place(0)),
                    text("{}{}", kHint, trimmed(current)));
@@ -253,9 +272,7 @@ Result<Command> parse_command_text(std::string_view file, std::string_view text)
 
 std::optional<CommandBody> nested_command(const CommandBody& body) {
   if (!has_trait(body, Trait::Nests)) return std::nullopt;
-  std::string line = get<PlainCommand>(body).arguments.text("TEXT");
-  std::ranges::replace(line, '%', '1');
-  const auto inner = parse_command_text("", line);
+  const auto inner = parse_first_turn(get<PlainCommand>(body).arguments);
   return inner ? std::optional(inner->body) : std::nullopt;
 }
 

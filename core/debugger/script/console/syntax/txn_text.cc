@@ -10,6 +10,8 @@
 #include "base/text.h"
 #include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
+#include "script/console/syntax/script.h"
+#include "script/language/text/nesting.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 
@@ -131,13 +133,10 @@ Result<TxnParts> parse_line(const std::string& text, const TextPlace& place, std
 
 // txn 'if ... then ...'. The quotes show where the nested transaction ends.
 Result<PlainCommand> parse_nested(const SourceLine& line, std::size_t depth) {
-  constexpr std::size_t kDeepest = 8;
   constexpr std::string_view kIf = "if ";
   Scanner scanner(line);
   const TextPlace place = scanner.place();
-  if (depth == kDeepest) {
-    return fail_at(place, text("transactions may be nested at most {} levels deep", kDeepest));
-  }
+  if (depth == kDeepestNesting) return nested_too_deeply(place, "transactions");
   scanner.skip();
   const auto body = scanner.at_end() ? Result<Word>(Word()) : scanner.word();
   if (!body) return fail(body.error());
@@ -148,7 +147,11 @@ Result<PlainCommand> parse_nested(const SourceLine& line, std::size_t depth) {
                                 line.place(body->offset + 1 + kIf.size()), depth + 1);
   if (!parts) return fail(parts.error());
   PlainCommand out{.row = row_of(line), .arguments = Arguments(place, {}, {})};
-  out.arguments.set("TXN", to_text(*parts));
+  const std::string spelled = to_text(*parts);
+  // Each level doubles the backslashes of those inside it.
+  if (spelled.size() > kLongestScript)
+    return fail_at(place, "this transaction is too long to be quoted; nest it less deeply");
+  out.arguments.set("TXN", spelled);
   return out;
 }
 

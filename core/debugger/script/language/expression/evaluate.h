@@ -1,6 +1,7 @@
 // Evaluates an expression, with a callback that supplies the state of the world. lookup(name, arguments) is called
 // for each state term under its name in expression_terms.h, with the subject first: n2.applied becomes ("applied",
 // {"n2"}). Member lists come from the term "members". `and`, `or`, `all` and `any` short-circuit.
+// A long evaluation can be stopped (cancellation.h), and then fails with Errc::Budget.
 #pragma once
 
 #include <algorithm>
@@ -14,6 +15,7 @@
 #include "base/assert.h"
 #include "base/result.h"
 #include "base/text.h"
+#include "script/language/expression/cancellation.h"
 #include "script/language/expression/expression.h"
 
 namespace orrery::script {
@@ -99,9 +101,11 @@ class Evaluator {
     const bool stops = quantified.quantity == Quantity::All || quantified.quantity == Quantity::Any;
     std::vector<Value> found;
     for (const Value& item : get<std::vector<Value>>(over->held)) {
+      if (++cases_ % kCasesPerPoll == 0) goes_on_ = CancellationScope::poll();
       bound_.emplace_back(quantified.variable, item);
-      const auto body = at(quantified.body);
+      const auto body = goes_on_ ? at(quantified.body) : Result<Value>();
       bound_.pop_back();
+      if (!goes_on_) return fail(goes_on_.error());
       // The body counts as false for an element that cannot be evaluated now.
       if (!body && !stops) continue;
       if (!body) return body;
@@ -120,9 +124,13 @@ class Evaluator {
   // Evaluates only the body. The caller does the waiting.
   Result<Value> value(const Eventually& eventually) { return at(eventually.body); }
 
+  static constexpr std::uint64_t kCasesPerPoll = 1024;
+
   const Expression& expression_;
   const Lookup& lookup_;
   std::vector<std::pair<std::string, Value>> bound_;  // innermost last
+  std::uint64_t cases_ = 0;                           // of all quantifiers so far
+  Result<void> goes_on_;
 };
 
 }  // namespace evaluate_detail

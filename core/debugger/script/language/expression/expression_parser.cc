@@ -11,13 +11,13 @@
 #include "script/language/expression/expression_lexer.h"
 #include "script/language/expression/expression_terms.h"
 #include "script/language/text/duration.h"
+#include "script/language/text/nesting.h"
 
 namespace orrery::script {
 
 namespace {
 
-// Keeps "((((..." and "1 + 1 + ..." from overflowing the stack.
-constexpr int kDepthMax = 100;
+// Keeps "1 + 1 + ..." and "n1.a.a..." from overflowing the stack of whatever walks the expression.
 constexpr std::size_t kNodesMax = 1000;
 
 class ExpressionParser {
@@ -87,8 +87,6 @@ class ExpressionParser {
 
   // or = and {"or" and}
   Result<NodeIndex> disjunction() {
-    const Deeper deeper(depth_);
-    if (depth_ > kDepthMax) return expected("an expression that is nested less deeply");
     auto left = conjunction();
     while (left && is("or")) left = binary(BinaryOp::Or, *left, &ExpressionParser::conjunction);
     return left;
@@ -113,9 +111,10 @@ class ExpressionParser {
 
   // not = "not" not | ("all" | "any") NAME ["in" sum] ":" or | comparison
   Result<NodeIndex> negation() {
-    const Deeper deeper(depth_);
+    // Every cycle of the grammar passes through this rule.
+    const NestingLevel level(depth_);
     const std::size_t at = token_.offset;
-    if (depth_ > kDepthMax) return expected("an expression that is nested less deeply");
+    if (level.is_too_deep()) return nested_too_deeply(line_.place(at), "expressions");
     if (take("not")) {
       const auto operand = negation();
       if (!operand) return operand;
@@ -187,8 +186,8 @@ class ExpressionParser {
     const std::size_t at = token_.offset;
     const bool is_negated = take("-");
     auto node = primary();
-    for (int depth = 0; node && is("."); ++depth) {
-      if (depth == kDepthMax) return expected("a shorter chain of .NAME lookups");
+    while (node && is(".")) {
+      if (out_.nodes.size() > kNodesMax) return expected("a shorter expression");
       node = member_of(*node);
     }
     if (node && is("@")) node = at_revision(*node);
@@ -329,20 +328,6 @@ class ExpressionParser {
     if (!take(close)) return expected(quoted(close));
     return is_start ? add(AtStart{.of = *inner}, at) : inner;
   }
-
-  // Tracks the recursion depth.
-  class Deeper {
-   public:
-    explicit Deeper(int& depth) : depth_(++depth) {}
-
-    Deeper(const Deeper&) = delete;
-    Deeper& operator=(const Deeper&) = delete;
-
-    ~Deeper() { --depth_; }
-
-   private:
-    int& depth_;
-  };
 
   const SourceLine& line_;
   Token token_;

@@ -1,14 +1,14 @@
-#include "base/json_string.h"
-#include "base/text.h"
+#include "base/json.h"
 #include "exporter/formats.h"
 
 namespace orrery::exporter {
 namespace {
 
-std::string message_json(const TracedMessage& message) {
-  return text(R"({{"from":"{}","to":"{}","sent":{},"carries":{}}})",
-              server::to_text(message.id.from), server::to_text(message.id.to), message.sent,
-              json_string(valid_utf8(message.label)));
+Json message_json(const TracedMessage& message) {
+  return {{"from", server::to_text(message.id.from)},
+          {"to", server::to_text(message.id.to)},
+          {"sent", message.sent},
+          {"carries", message.label}};
 }
 
 }  // namespace
@@ -17,17 +17,16 @@ std::string to_json_lines(const RunTrace& trace, const ProgressCallback& progres
   std::string out;
   for (const TracedStep& step : trace.steps) {
     if (!progress_callback.lasts(step.position, trace.steps.size())) break;
-    out += text(R"({{"step":{},"time":{})", step.position, step.when.value());
-    if (step.at.no != 0) out += text(R"(,"at":"{}")", server::to_text(step.at));
-    if (!step.part.empty()) out += text(",\"part\":{}", json_string(step.part));
-    out += text(R"(,"action":{},"rank":"{}")", json_string(valid_utf8(step.action)),
-                to_text(step.rank));
-    if (!step.text.empty()) out += text(",\"text\":{}", json_string(valid_utf8(step.text)));
-    if (step.delivered >= 0) {
-      out +=
-          ",\"message\":" + message_json(trace.messages[static_cast<std::size_t>(step.delivered)]);
-    }
-    out += "}\n";
+    Json line{{"step", step.position},
+              {"time", step.when.value()},
+              {"action", step.action},
+              {"rank", to_text(step.rank)}};
+    if (step.at.no != 0) line["at"] = server::to_text(step.at);
+    if (!step.part.empty()) line["part"] = step.part;
+    if (!step.text.empty()) line["text"] = step.text;
+    if (step.delivered >= 0)
+      line["message"] = message_json(trace.messages[static_cast<std::size_t>(step.delivered)]);
+    out += json_text(line) + "\n";
   }
   return out;
 }

@@ -1,7 +1,7 @@
 #include <map>
 #include <utility>
 
-#include "base/json_string.h"
+#include "base/json.h"
 #include "base/text.h"
 #include "exporter/formats.h"
 
@@ -14,8 +14,8 @@ std::uint32_t process_of(const server::Address& party) {
 }
 
 // units: microseconds, with the nanoseconds behind the point
-std::string time_text(Nanos when) {
-  return text("{}.{:03}", when.value() / 1000, when.value() % 1000);
+double perfetto_time(Nanos when) {
+  return static_cast<double>(when.value()) / 1000;
 }
 
 class Writer {
@@ -24,8 +24,7 @@ class Writer {
 
   std::string write(const ProgressCallback& progress_callback) {
     for (const server::Address& party : trace_.parties) {
-      add(text(R"("ph":"M","name":"process_name","pid":{},"tid":0,"args":{{"name":{}}})",
-               process_of(party), json_string(server::to_text(party))));
+      add_name("process_name", process_of(party), 0, server::to_text(party));
     }
     const std::size_t all = trace_.steps.size();
     for (const TracedStep& step : trace_.steps) {
@@ -41,15 +40,22 @@ class Writer {
   }
 
  private:
-  void add(const std::string& members) { out_ += (out_.empty() ? "{" : ",\n{") + members + "}"; }
+  // A long run has millions of events, so each is kept as text.
+  void add(const Json& event) { out_ += (out_.empty() ? "" : ",\n") + json_text(event); }
+
+  void add_name(std::string_view kind, std::uint32_t process, std::uint32_t thread,
+                const std::string& name) {
+    add({{"ph", "M"},
+         {"name", kind},
+         {"pid", process},
+         {"tid", thread},
+         {"args", {{"name", name}}}});
+  }
 
   std::uint32_t thread_of(std::uint32_t process, const std::string& part) {
     const auto [at, is_new] =
         threads_.emplace(std::pair(process, part), static_cast<std::uint32_t>(threads_.size() + 1));
-    if (is_new) {
-      add(text(R"("ph":"M","name":"thread_name","pid":{},"tid":{},"args":{{"name":{}}})", process,
-               at->second, json_string(part.empty() ? "itself" : part)));
-    }
+    if (is_new) add_name("thread_name", process, at->second, part.empty() ? "itself" : part);
     return at->second;
   }
 
@@ -58,10 +64,14 @@ class Writer {
     const std::uint32_t process = process_of(step.at);
     const std::uint32_t thread = thread_of(process, step.part);
     const std::string& name = step.text.empty() ? step.action : step.text;
-    add(text(R"("ph":"i","s":"t","cat":"{}","name":{},"ts":{},"pid":{},"tid":{},)"
-             R"("args":{{"step":{},"action":{}}})",
-             to_text(step.rank), json_string(valid_utf8(name)), time_text(step.when), process,
-             thread, step.position, json_string(valid_utf8(step.action))));
+    add({{"ph", "i"},
+         {"s", "t"},
+         {"cat", to_text(step.rank)},
+         {"name", name},
+         {"ts", perfetto_time(step.when)},
+         {"pid", process},
+         {"tid", thread},
+         {"args", {{"step", step.position}, {"action", step.action}}}});
   }
 
   // Each message is an asynchronous span, because many are in flight at once.
@@ -73,8 +83,13 @@ class Writer {
     const std::string name = text("{} to {}: {}", server::to_text(message.id.from),
                                   server::to_text(message.id.to), message.label);
     for (const auto& [phase, when] : {std::pair("b", sent), std::pair("e", arrived)}) {
-      add(text(R"("ph":"{}","cat":"message","id":{},"name":{},"ts":{},"pid":{},"tid":0)", phase, id,
-               json_string(valid_utf8(name)), time_text(when), process_of(message.id.from)));
+      add({{"ph", phase},
+           {"cat", "message"},
+           {"id", id},
+           {"name", name},
+           {"ts", perfetto_time(when)},
+           {"pid", process_of(message.id.from)},
+           {"tid", 0}});
     }
   }
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <map>
 
-#include "base/json_string.h"
+#include "base/json.h"
 #include "base/text.h"
 #include "exporter/formats.h"
 
@@ -10,14 +10,6 @@ namespace orrery::exporter {
 namespace {
 
 using VectorClock = std::map<std::string, std::uint64_t>;
-
-std::string clock_json(const VectorClock& clock) {
-  std::string out = "{";
-  for (const auto& [host, count] : clock) {
-    out += text("{}{}:{}", out.size() > 1 ? ", " : "", json_string(host), count);
-  }
-  return out + "}";
-}
 
 // One line of text, whatever keys and values hold.
 std::string one_line(std::string text) {
@@ -32,7 +24,7 @@ void merge_clock(VectorClock& clock, const VectorClock& received) {
 std::string shiviz_event(const TracedStep& step, const std::string& host,
                          const VectorClock& clock) {
   return text("{}\n{} {}\n", one_line(step.text.empty() ? step.action : step.text), host,
-              clock_json(clock));
+              json_text(clock));
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/json_string.h"
+#include "base/json.h"
 #include "base/strings/markup.h"
 #include "base/text.h"
 
@@ -70,20 +70,19 @@ std::string junit_suite(const std::string& title, const CohortRow& row) {
 }  // namespace
 
 std::string gradescope_results(const CohortRow& row) {
-  const auto json_quoted = [](std::string_view bytes) { return json_string(valid_utf8(bytes)); };
-  std::string tests;
+  Json tests = Json::array();
   for (const CohortCheck& test : tests_of(row)) {
-    tests +=
-        text(R"({}    {{"name": {}, "score": {}, "max_score": {}, "status": "{}", "output": {}}})",
-             tests.empty() ? "\n" : ",\n", json_quoted(test.name), test.points, test.max_points,
-             test.points == test.max_points ? "passed" : "failed", json_quoted(test.why));
+    tests.push_back({{"name", test.name},
+                     {"score", test.points},
+                     {"max_score", test.max_points},
+                     {"status", test.points == test.max_points ? "passed" : "failed"},
+                     {"output", test.why}});
   }
   // The formats keep Gradescope from rendering a student's text as HTML.
-  return text(
-      "{{\n  \"score\": {},\n  \"output\": {},\n  \"output_format\": \"text\",\n"
-      "  \"test_output_format\": \"text\",\n  \"test_name_format\": \"text\",\n"
-      "  \"tests\": [{}\n  ]\n}}\n",
-      row.points(), json_quoted(summary_of(row)), tests);
+  const Json results{{"score", row.points()},      {"output", summary_of(row)},
+                     {"output_format", "text"},    {"test_output_format", "text"},
+                     {"test_name_format", "text"}, {"tests", tests}};
+  return results.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 std::string junit_report(const std::string& title, const std::vector<CohortRow>& rows) {

@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "base/json_string.h"
+#include "base/json.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
@@ -42,14 +42,6 @@ std::string changes_text(const std::vector<ChangedResult>& changes) {
   return parts.empty() ? ""
                        : text("It also changes {}: {}.", count_text(changes.size(), "other result"),
                               joined(parts, "; "));
-}
-
-template <class Items, class Write>
-std::string json_list(const Items& items, const Write& write) {
-  std::vector<std::string> parts;
-  parts.reserve(items.size());
-  for (const auto& one : items) parts.push_back(write(one));
-  return "[" + joined(parts, ",") + "]";
 }
 
 }  // namespace
@@ -112,30 +104,28 @@ std::string finds_text(const SearchRun& run) {
 
 std::string find_json(const Find& find, const std::string& script, const std::string& file) {
   const FindWords words = words_of(find);
-  const auto mechanism = [](const Mechanism& one) {
-    return text(R"({{"kind":"{}","role":"{}"}})", row_of(one.kind).name, to_text(one.role));
-  };
-  const auto fault = [](const AddedCommand& one) {
-    return text(R"({{"command":{},"before_line":{}}})", json_string(one.text), one.line + 1);
-  };
-  const auto change = [](const ChangedResult& one) {
-    return text(R"({{"line":{},"text":{},"result":{},"was":{}}})", one.line + 1,
-                json_string(one.text), json_string(one.now), json_string(one.was));
-  };
-  std::string out =
-      text(R"({{"title":{},"description":{},"mechanisms":{},"faults":{},"waits":{},"evidence":{},)",
-           json_string(words.title), json_string(words.description),
-           json_list(find.mechanisms(), mechanism), json_list(find.commands(), fault),
-           json_list(find.waits, [](const std::string& one) { return json_string(one); }),
-           json_string(find.evidence));
-  out += text(R"("changes":{},"sign":{},"window":{})", json_list(find.changes, change),
-              json_string(words.sign),
-              find.window ? text(R"({{"sentence":{},"nanoseconds":{}}})", json_string(words.window),
-                                 find.window->width.value())
-                          : "null");
-  if (!script.empty()) out += text(R"(,"script":{})", json_string(script));
-  if (!file.empty()) out += text(R"(,"file":{})", json_string(file));
-  return out + "}";
+  Json out{{"title", words.title},
+           {"description", words.description},
+           {"mechanisms", Json::array()},
+           {"faults", Json::array()},
+           {"waits", find.waits},
+           {"evidence", find.evidence},
+           {"changes", Json::array()},
+           {"sign", words.sign},
+           {"window", nullptr}};
+  for (const Mechanism& one : find.mechanisms())
+    out["mechanisms"].push_back({{"kind", row_of(one.kind).name}, {"role", to_text(one.role)}});
+  for (const AddedCommand& one : find.commands())
+    out["faults"].push_back({{"command", one.text}, {"before_line", one.line + 1}});
+  for (const ChangedResult& one : find.changes) {
+    out["changes"].push_back(
+        {{"line", one.line + 1}, {"text", one.text}, {"result", one.now}, {"was", one.was}});
+  }
+  if (find.window)
+    out["window"] = {{"sentence", words.window}, {"nanoseconds", find.window->width.value()}};
+  if (!script.empty()) out["script"] = script;
+  if (!file.empty()) out["file"] = file;
+  return json_text(out);
 }
 
 }  // namespace orrery::outcomes

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "base/json_string.h"
+#include "base/json.h"
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -36,24 +36,21 @@ BandEdge edge_at(const FaultMoment& moment, const Baseline& baseline) {
           moment.position};
 }
 
-std::string edge_json(const BandEdge& edge) {
-  return text(R"({{"event":{},"step":{},"source":{}}})", json_string(edge.label), edge.position,
-              json_string(edge.source));
+Json edge_json(const BandEdge& edge) {
+  return {{"event", edge.label}, {"step", edge.position}, {"source", edge.source}};
 }
 
-std::string band_json(const Band& band, const MapRow& row, const Baseline& baseline,
-                      std::size_t during) {
+Json band_json(const Band& band, const MapRow& row, const Baseline& baseline, std::size_t during) {
   const BandStory story = story_of(band, baseline, during);
-  std::vector<std::string> lines;
-  for (std::size_t column = band.first; column <= band.last; ++column) {
-    const FaultMoment& moment = baseline.moments(during)[column];
-    lines.push_back(json_string(anchored(moment, row.faults.front())));
-  }
-  return text(
-      R"({{"verdict":"{}","outcome":{},"begins":{},"ends":{},"nanoseconds":{},"lines":[{}]}})",
-      kVerdictNames.at(static_cast<std::size_t>(band.outcome.verdict)),
-      json_string(band.outcome.label), edge_json(story.begins),
-      story.ends ? edge_json(*story.ends) : "null", story.lasts.value(), joined(lines, ","));
+  Json lines = Json::array();
+  for (std::size_t column = band.first; column <= band.last; ++column)
+    lines.push_back(anchored(baseline.moments(during)[column], row.faults.front()));
+  return {{"verdict", kVerdictNames.at(static_cast<std::size_t>(band.outcome.verdict))},
+          {"outcome", band.outcome.label},
+          {"begins", edge_json(story.begins)},
+          {"ends", story.ends ? edge_json(*story.ends) : Json()},
+          {"nanoseconds", story.lasts.value()},
+          {"lines", lines}};
 }
 
 }  // namespace
@@ -162,21 +159,22 @@ std::string map_text(OutcomeMap& map, std::size_t subject, std::size_t during) {
 }
 
 std::string map_json(OutcomeMap& map, std::size_t subject, std::size_t during) {
-  std::vector<std::string> rows;
+  Json rows = Json::array();
   for (const MapRow& row : map.rows(subject, during)) {
-    std::vector<std::string> bands;
-    bands.reserve(row.bands.size());
+    Json bands = Json::array();
     for (const Band& band : row.bands)
       bands.push_back(band_json(band, row, map.baseline(), during));
-    rows.push_back(text(R"({{"title":{},"with_fix":{},"bands":[{}]}})", json_string(row.title),
-                        row.is_fixed, joined(bands, ",")));
+    rows.push_back({{"title", row.title}, {"with_fix", row.is_fixed}, {"bands", bands}});
   }
-  return text(
-      R"({{"line":{},"during":{},"faults":"{}","tried":{},"cells":{},"steps":{},"rows":[{}],)"
-      R"("verdict":"{}"}})"
-      "\n",
-      subject + 1, during + 1, to_text(map.choices()), map.tried(during), map.cells(during),
-      map.steps(), joined(rows, ","), to_text(verdict_of(map, subject, during).status));
+  const Json out{{"line", subject + 1},
+                 {"during", during + 1},
+                 {"faults", to_text(map.choices())},
+                 {"tried", map.tried(during)},
+                 {"cells", map.cells(during)},
+                 {"steps", map.steps()},
+                 {"rows", rows},
+                 {"verdict", to_text(verdict_of(map, subject, during).status)}};
+  return json_text(out) + "\n";
 }
 
 }  // namespace orrery::outcomes

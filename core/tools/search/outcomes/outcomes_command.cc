@@ -1,6 +1,6 @@
 #include "search/outcomes/outcomes_command.h"
 
-#include "base/json_string.h"
+#include "base/json.h"
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -66,12 +66,10 @@ Result<OutcomeQuery> query_in(const script::Arguments& arguments, std::size_t li
 }
 
 std::string finds_json(const FoundOutcome& found, std::size_t pick) {
-  std::vector<std::string> finds;
-  finds.reserve(found.choices.size());
+  Json finds = Json::array();
   for (const FoundOutcome::Choice& one : found.choices)
-    finds.push_back(find_json(one.find, {}, {}));
-  return text("{{\"overview\":{},\"picked\":{},\"finds\":[{}]}}\n", json_string(found.overview),
-              pick, joined(finds, ","));
+    finds.push_back(parse_json(find_json(one.find, {}, {})));
+  return json_text({{"overview", found.overview}, {"picked", pick}, {"finds", finds}}) + "\n";
 }
 
 Result<void> add_find(scenario::EditableScenario& scenario, script::Interpreter& run,

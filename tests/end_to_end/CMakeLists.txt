@@ -2,6 +2,7 @@
 set(programs ORRERY=$<TARGET_FILE:orrery>)
 set(suites terminal typed_text pasted_text line_meaning etcd_behavior timed_faults searches teaching rosters manual)
 list(APPEND suites connections etcdctl_commands safe_defaults handing_in writers leaks)
+list(APPEND suites runaway_input http_clients)
 if(ORRERY_GUI)
   list(APPEND programs ORRERY_GUI=$<TARGET_FILE:orrery-gui>)
   list(APPEND suites window)

@@ -24,7 +24,7 @@ SIZE_LIMIT = 95_000_000
 # What Orrery's headers include, and so a student's function too.
 HEADER_FOLDERS = ("fmt", "nlohmann")
 # Libraries without a shared object, whose code is in the programs.
-HEADER_ONLY = ("include/CLI/CLI.hpp", "include/nlohmann/json.hpp")
+HEADER_ONLY = ("include/boost/beast/version.hpp", "include/CLI/CLI.hpp", "include/nlohmann/json.hpp")
 DEJAVU = ("DejaVuSans.ttf", "DejaVuSans-Bold.ttf", "DejaVuSansMono.ttf", "DejaVuSansMono-Bold.ttf")
 INTER = ("Regular", "Italic", "Medium", "SemiBold", "Bold")
 TERMINALS = ("xterm", "xterm-*color", "screen", "screen*256color", "tmux*", "vt100", "vt220", "linux", "dumb")

@@ -21,6 +21,7 @@ dependencies:
   - libprotobuf
   - libgrpc
   - libnghttp2
+  - libboost-headers
   - openssl
   - libedit
   - yaml

@@ -9,7 +9,7 @@ build_packages=(
   g++ cmake ninja-build ccache lld
   libfmt-dev libcli11-dev libmimalloc-dev nlohmann-json3-dev
   libprotobuf-dev protobuf-compiler libgrpc++-dev protobuf-compiler-grpc libnghttp2-dev libssl-dev libedit-dev libyaml-dev zlib1g-dev
-  libarchive-dev libseccomp-dev
+  libarchive-dev libseccomp-dev libboost-dev
 )
 # For `tests/run --core` alone.
 core_packages=(g++ cmake ninja-build python3 libfmt-dev nlohmann-json3-dev libgtest-dev libgmock-dev)

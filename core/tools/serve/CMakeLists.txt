@@ -5,6 +5,8 @@ if(NOT Protobuf_FOUND)
 endif()
 find_package(gRPC CONFIG REQUIRED)
 find_package(OpenSSL REQUIRED)
+# Only Beast's headers are used, and conda-forge has Boost's CMake package only with the compiled libraries.
+find_path(ORRERY_BOOST_INCLUDE boost/beast/version.hpp REQUIRED)
 find_library(NGHTTP2_LIBRARY nghttp2 REQUIRED)
 
 # What reflection tells: the descriptors of core/cluster/proto/services, as bytes in a source file.
@@ -31,12 +33,18 @@ orrery_library(net
   LINKS ${NGHTTP2_LIBRARY})
 orrery_generate_early(orrery_net ${descriptors}.cc)
 
+# What includes Boost.Beast. As a library of its own, it is never merged with files that are edited more often.
+orrery_library(net_http SOURCES transport/http_reader.cc transport/websocket_stream.cc USES base)
+# An assertion of Beast 1.74 fails on valid input: an empty chunked body that arrives byte by byte.
+target_compile_definitions(orrery_net_http PRIVATE BOOST_DISABLE_ASSERTS)
+target_include_directories(orrery_net_http SYSTEM PRIVATE ${ORRERY_BOOST_INCLUDE})
+
 # JSON over HTTP/1: what needs the descriptors of messages.
 orrery_library(net_json
   SOURCES
     transport/http_text.cc transport/json_connection.cc transport/json_messages.cc transport/json_values.cc
     transport/schema.cc
-  USES base proto server net
+  USES base proto server net net_http
   LINKS protobuf::libprotobuf)
 
 # Serves a world to real clients.

@@ -39,7 +39,7 @@ bool LinkShaper::push(std::string_view bytes, const sim::LinkQuality& quality, M
   unread_ += bytes;
   if (expects_messages_ && !response_.has_head()) {
     if (!response_.read_head(unread_)) return unread_.size() <= net::kLongestHead;
-    push_in_order(response_.head(), due);
+    push_in_order(response_.head().text, due);
   }
   // Any response but a stream is an error, such as the one that tells a member of its removal.
   if (!response_.is_chunked()) {

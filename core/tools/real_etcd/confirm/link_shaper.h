@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "serve/transport/http_reader.h"
 #include "serve/transport/http_text.h"
 #include "sim/fault_kinds.h"
 

@@ -10,7 +10,6 @@
 #include "base/text.h"
 #include "platform/system_layer.h"
 #include "real_etcd/confirm/link_shaper.h"
-#include "serve/transport/http_text.h"
 #include "serve/transport/sockets.h"
 
 namespace orrery::real_etcd {
@@ -31,7 +30,7 @@ class RequestFollower {
     return unread_.size() <= net::kLongestHead;
   }
 
-  const std::string& head() const { return reader_.head(); }
+  const net::HttpHead& head() const { return reader_.head(); }
 
  private:
   std::string unread_;
@@ -113,13 +112,12 @@ void PeerLinks::set(LinkFaults faults) {
   faults_ = std::move(faults);
 }
 
-PeerLinks::Passage PeerLinks::passage(std::uint32_t to, std::string_view head) const {
-  const auto request = net::read_request_line(head);
-  if (!request) return Passage::Open;
-  const std::string_view path = request->path;
+PeerLinks::Passage PeerLinks::passage(std::uint32_t to, const net::HttpHead& head) const {
+  if (head.method.empty()) return Passage::Open;
+  const std::string_view path = head.path;
   const std::scoped_lock lock(mutex_);
   if (path == "/members" && faults_.stale.contains(to)) return Passage::Cut;
-  const auto dialer = members_.find(net::header_in(head, "x-peerurls"));
+  const auto dialer = members_.find(head.header("x-peerurls"));
   if (dialer == members_.end()) {
     const bool is_isolated = std::ranges::all_of(members_, [&](const auto& other) {
       return other.second == to || faults_.cut.contains({other.second, to});
@@ -157,10 +155,10 @@ PeerLinks::Passage PeerLinks::client_passage(std::uint32_t client, std::uint32_t
   return kind == ProxyCut::Silent ? Passage::Silent : Passage::Lost;
 }
 
-std::pair<sim::LinkQuality, sim::LinkQuality> PeerLinks::qualities(std::uint32_t to,
-                                                                   std::string_view head) const {
+std::pair<sim::LinkQuality, sim::LinkQuality> PeerLinks::qualities(
+    std::uint32_t to, const net::HttpHead& head) const {
   const std::scoped_lock lock(mutex_);
-  const auto dialer = members_.find(net::header_in(head, "x-peerurls"));
+  const auto dialer = members_.find(head.header("x-peerurls"));
   if (dialer == members_.end()) return {};
   const auto of = [&](std::uint32_t sender, std::uint32_t receiver) {
     const auto found = faults_.degraded.find({sender, receiver});
@@ -232,9 +230,9 @@ void PeerProxy::forward(const platform::Descriptor& dialer) {
     const std::string request = forth.receive(polled[0]);
     if (client_ == 0 && !requests.feed(request)) return;
     is_answered = is_answered && request.empty();
-    const std::string& head = requests.head();
+    const net::HttpHead& head = requests.head();
     const auto [forth_quality, back_quality] = links_.qualities(member_, head);
-    if (is_unreliable(back_quality) && head.starts_with("GET /raft/stream/message/")) {
+    if (is_unreliable(back_quality) && head.path.starts_with("/raft/stream/message/")) {
       // Message boundaries are known only from the start of a stream, so etcd must dial a running one again.
       if (is_answered && !back.shaper.expects_messages()) return;
       back.shaper.expect_messages();
@@ -252,11 +250,11 @@ void PeerProxy::forward(const platform::Descriptor& dialer) {
   (void)wait_while_silent(requests.head());
 }
 
-PeerLinks::Passage PeerProxy::passage(std::string_view head) const {
+PeerLinks::Passage PeerProxy::passage(const net::HttpHead& head) const {
   return client_ == 0 ? links_.passage(member_, head) : links_.client_passage(client_, member_);
 }
 
-bool PeerProxy::wait_while_silent(std::string_view head) const {
+bool PeerProxy::wait_while_silent(const net::HttpHead& head) const {
   using enum PeerLinks::Passage;
   bool is_lost = false;
   for (auto now = passage(head); !is_stopping_ && (now == Silent || now == Lost);
@@ -267,7 +265,7 @@ bool PeerProxy::wait_while_silent(std::string_view head) const {
   return !is_lost;
 }
 
-bool PeerProxy::pass(int to, std::string_view bytes, std::string_view head) const {
+bool PeerProxy::pass(int to, std::string_view bytes, const net::HttpHead& head) const {
   while (!is_stopping_) {
     const PeerLinks::Passage now = passage(head);
     if (now == PeerLinks::Passage::Cut) return false;

@@ -27,6 +27,7 @@
 #include "base/result.h"
 #include "platform/file_descriptor.h"
 #include "serve/transport/acceptor.h"
+#include "serve/transport/http_reader.h"
 #include "server/simulator/packet.h"
 #include "sim/fault_kinds.h"
 
@@ -56,11 +57,11 @@ class PeerLinks {
   void add_member(std::uint32_t no, const std::string& peer_url);
   void set(LinkFaults faults);
   // Returns the state of the link that carries the HTTP request `head`, which was sent to member `to`.
-  Passage passage(std::uint32_t to, std::string_view head) const;
+  Passage passage(std::uint32_t to, const net::HttpHead& head) const;
   Passage client_passage(std::uint32_t client, std::uint32_t member) const;
   // The quality of the link that such a request takes, and of the link that its response takes.
   std::pair<sim::LinkQuality, sim::LinkQuality> qualities(std::uint32_t to,
-                                                          std::string_view head) const;
+                                                          const net::HttpHead& head) const;
 
  private:
   mutable std::mutex mutex_;
@@ -93,11 +94,11 @@ class PeerProxy {
   Result<void> listen(std::uint16_t own_port);
   void accept(int descriptor);
   void forward(const platform::Descriptor& dialer);
-  PeerLinks::Passage passage(std::string_view head) const;
+  PeerLinks::Passage passage(const net::HttpHead& head) const;
   // Across such a link, not even the end of a connection arrives. Returns false if the link has lost what waited.
-  bool wait_while_silent(std::string_view head) const;
+  bool wait_while_silent(const net::HttpHead& head) const;
   // Waits while the link is held. Returns false if the connection must end.
-  bool pass(int to, std::string_view bytes, std::string_view head) const;
+  bool pass(int to, std::string_view bytes, const net::HttpHead& head) const;
 
   struct Connection {
     std::atomic<bool> is_over = false;

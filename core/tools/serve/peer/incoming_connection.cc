@@ -24,8 +24,8 @@ constexpr std::string_view kHashes = "/members/hashkv";
 
 // While a cluster is rebuilt in place, members of the old one may still use the same addresses.
 // from: etcd server/etcdserver/corrupt.go (hashKVHandler)
-bool is_of_another_cluster(const PeerIdentity& self, std::string_view head) {
-  const std::string_view cluster = header_in(head, "x-etcd-cluster-id");
+bool is_of_another_cluster(const PeerIdentity& self, const HttpHead& head) {
+  const std::string_view cluster = head.header("x-etcd-cluster-id");
   return !cluster.empty() && cluster != id_text(self.cluster);
 }
 
@@ -182,13 +182,12 @@ void IncomingConnection::end_request() {
 
 bool IncomingConnection::begin_request() {
   if (!reader_.read_head(come_)) return false;
-  const auto line = read_request_line(reader_.head());
-  if (!line) {
+  if (!reader_.error().empty()) {
     end();
     return false;
   }
-  request_ = {.method = std::string(line->method),
-              .path = std::string(line->path),
+  request_ = {.method = reader_.head().method,
+              .path = reader_.head().path,
               .type = std::string(reader_.header("content-type")),
               .body = {}};
   since_ = PeerClock::now();

@@ -8,6 +8,7 @@
 
 #include "serve/peer/message_stream.h"
 #include "serve/peer/peer_connection.h"
+#include "serve/transport/http_reader.h"
 #include "serve/transport/http_text.h"
 
 namespace orrery::net {

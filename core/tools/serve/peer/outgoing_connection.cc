@@ -13,12 +13,6 @@ namespace {
 constexpr auto kDialTime = std::chrono::seconds(5);
 constexpr auto kConnReadTimeout = std::chrono::seconds(5);  // etcd: ConnReadTimeout
 
-// Returns the status code in "HTTP/1.1 200 OK", or 0 if the line is not a status line.
-int status_of(std::string_view head) {
-  if (!head.starts_with("HTTP/1.") || head.size() < 12) return 0;
-  return leading_number<int>(head.substr(9, 3));
-}
-
 std::string stream_request(const PeerIdentity& self, const std::string& url, StreamKind kind,
                            NodeId from) {
   const std::string_view name = kind == StreamKind::Appends ? "msgapp" : "message";
@@ -94,8 +88,8 @@ bool OutgoingConnection::serve(short happened, PeerClock::time_point now) {
 bool OutgoingConnection::receive() {
   if (!response_.has_head()) {
     if (!response_.read_head(come_)) return come_.size() <= kLongestHead;
-    const int status = status_of(response_.head());
-    if (status == 0 || !on_head(status)) return false;
+    const int status = response_.head().status;
+    if (!response_.error().empty() || !on_head(status)) return false;
     if (status == 204) {
       report_result(true);
       return false;

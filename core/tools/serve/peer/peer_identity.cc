@@ -5,7 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "serve/transport/http_text.h"
+#include "serve/transport/http_reader.h"
 
 namespace orrery::net {
 
@@ -58,13 +58,13 @@ std::string identity_lines(const PeerIdentity& self) {
 }
 
 // differs: among 3.6 members, etcd 3.4 panics at the first unknown request type; Orrery running as 3.4 continues.
-std::string why_refused(const PeerIdentity& self, std::string_view head) {
-  const auto theirs = numbers_of(header_in(head, "x-server-version"));
-  const auto least = numbers_of(header_in(head, "x-min-cluster-version"));
+std::string why_refused(const PeerIdentity& self, const HttpHead& head) {
+  const auto theirs = numbers_of(head.header("x-server-version"));
+  const auto least = numbers_of(head.header("x-min-cluster-version"));
   const bool fits = theirs && least && *theirs >= *numbers_of(kOldestCluster) &&
                     *least <= *numbers_of(self.release);
   if (!fits) return "incompatible version";
-  const bool is_same = header_in(head, "x-etcd-cluster-id") == id_text(self.cluster);
+  const bool is_same = head.header("x-etcd-cluster-id") == id_text(self.cluster);
   return is_same ? "" : "cluster ID mismatch";
 }
 

@@ -13,6 +13,8 @@
 
 namespace orrery::net {
 
+struct HttpHead;
+
 struct PeerIdentity {
   NodeId id;
   std::uint64_t cluster = 0;
@@ -34,6 +36,6 @@ bool is_older(std::string_view version, std::string_view than);
 // Returns the HTTP header lines that identify the caller, with their line endings.
 std::string identity_lines(const PeerIdentity& self);
 // Returns etcd's error text if the caller must be rejected, or an empty string.
-std::string why_refused(const PeerIdentity& self, std::string_view head);
+std::string why_refused(const PeerIdentity& self, const HttpHead& head);
 
 }  // namespace orrery::net

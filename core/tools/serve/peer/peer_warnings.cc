@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "serve/api/go_formatting.h"
-#include "serve/transport/http_text.h"
+#include "serve/transport/http_reader.h"
 
 namespace orrery::net {
 
@@ -31,8 +31,8 @@ std::string go_duration(std::chrono::nanoseconds time) {
 }
 
 // Returns the version in this HTTP header. Without the header, the peer is assumed to run 2.0.0, which predates it.
-std::string version_in(std::string_view head, std::string_view name) {
-  const std::string_view version = header_in(head, name);
+std::string version_in(const HttpHead& head, std::string_view name) {
+  const std::string_view version = head.header(name);
   return std::string(version.empty() ? "2.0.0" : version);
 }
 
@@ -52,8 +52,8 @@ PeerWarning kept_out(std::string_view endpoint, const std::string& address,
           .package = "embed"};
 }
 
-PeerWarning turned_away(const PeerIdentity& self, std::string_view head, const std::string& why) {
-  const std::string name(header_in(head, "x-server-from"));
+PeerWarning turned_away(const PeerIdentity& self, const HttpHead& head, const std::string& why) {
+  const std::string name(head.header("x-server-from"));
   const std::string version = version_in(head, "x-server-version");
   const std::string least = version_in(head, "x-min-cluster-version");
   const std::string cluster = id_text(self.cluster);
@@ -66,7 +66,7 @@ PeerWarning turned_away(const PeerIdentity& self, std::string_view head, const s
       log_field("remote-peer-server-minimum-cluster-version", least);
   const NodeId whom(read_id(name).value_or(0));
   if (why == kOtherCluster) {
-    const std::string theirs(header_in(head, "x-etcd-cluster-id"));
+    const std::string theirs(head.header("x-etcd-cluster-id"));
     return {.with = whom,
             .message = "request cluster ID mismatch",
             .fields = both + log_field("remote-peer-cluster-id", theirs),

@@ -15,6 +15,8 @@
 
 namespace orrery::net {
 
+struct HttpHead;
+
 struct PeerWarning {
   NodeId with;                 // 0 for an unknown caller
   std::string message;         // the message from etcd 3.5 on
@@ -29,7 +31,7 @@ struct PeerWarning {
 // A caller was rejected by TLS. `endpoint` is "peer" or "client".
 PeerWarning kept_out(std::string_view endpoint, const std::string& address, const std::string& why);
 // A caller has the wrong cluster ID or version. `head` is its request header, and `why` comes from why_refused().
-PeerWarning turned_away(const PeerIdentity& self, std::string_view head, const std::string& why);
+PeerWarning turned_away(const PeerIdentity& self, const HttpHead& head, const std::string& why);
 // A caller sent a message that cannot be decoded.
 PeerWarning not_understood(const PeerIdentity& self, NodeId whom, const std::string& why);
 // A caller sent a message addressed to another member.

@@ -82,12 +82,12 @@ void HttpServer::take_updates() {
 }
 
 void HttpServer::handle_request(Connection& connection) {
-  const auto line = read_request_line(connection.reader.head());
-  if (!line) {
+  const HttpHead& head = connection.reader.head();
+  if (!connection.reader.error().empty()) {
     connection.response = http_response({.status = 400, .body = "400 Bad Request"});
     return;
   }
-  connection.method = line->method;
+  connection.method = head.method;
   const bool is_about_health = connection.scope == Scope::Health;
   const std::string_view host = connection.reader.header("host");
   if (connection.scope == Scope::Everything && !access_.lets_in(host)) {
@@ -99,7 +99,7 @@ void HttpServer::handle_request(Connection& connection) {
     connection.origin = access_.reader_for(connection.reader.header("origin"));
   }
   // A browser's CORS preflight request.
-  if (line->method == "OPTIONS" && allows_browsers) {
+  if (head.method == "OPTIONS" && allows_browsers) {
     connection.response = http_response({.body = "", .origin = connection.origin});
     return;
   }
@@ -109,8 +109,8 @@ void HttpServer::handle_request(Connection& connection) {
   to_.put(HttpRequest{.call_id = connection.call_id,
                       .member = member_,
                       .method = connection.method,
-                      .path = std::string(line->path),
-                      .query = std::string(line->query),
+                      .path = head.path,
+                      .query = head.query,
                       .is_about_health = is_about_health,
                       .authorization = std::string(authorization),
                       .body = std::move(connection.body)});

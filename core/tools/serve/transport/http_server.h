@@ -16,6 +16,7 @@
 #include "serve/api/rpc_events.h"
 #include "serve/api/version_metrics_pages.h"
 #include "serve/transport/acceptor.h"
+#include "serve/transport/http_reader.h"
 #include "serve/transport/http_text.h"
 
 namespace orrery::net {

@@ -75,39 +75,39 @@ void JsonConnection::read_head(HostTime now) {
       refuse({.status = 431, .body = "Request Header Too Large\n"});
     return;
   }
-  const auto line = read_request_line(reader_.head());
-  if (!line) return refuse({.status = 400, .body = "400 Bad Request"});
-  if (!reader_.header("transfer-encoding").empty() && !reader_.is_chunked())
+  if (!reader_.header("transfer-encoding").empty() &&
+      !reader_.has_header("transfer-encoding", "chunked"))
     return refuse({.status = 501, .body = "Unsupported transfer encoding"});
+  if (!reader_.error().empty()) return refuse({.status = 400, .body = "400 Bad Request"});
   if (!reader_.header("expect").empty() && !reader_.has_header("expect", "100-continue"))
     return refuse({.status = 417, .body = ""});
-  begin_call(reader_.head(), line->path, now);
+  begin_call(reader_.head(), now);
 }
 
-void JsonConnection::begin_call(std::string_view head, std::string_view path, HostTime now) {
+void JsonConnection::begin_call(const HttpHead& head, HostTime now) {
+  const std::string_view path = head.path;
   const HttpAccess& access = server_->options.http;
-  const std::string_view host = header_in(head, "host");
+  const std::string_view host = head.header("host");
   const bool is_let_in = is_secure_ || access.lets_in(host);
-  origin_ = is_let_in ? access.reader_for(header_in(head, "origin")) : "";
+  origin_ = is_let_in ? access.reader_for(head.header("origin")) : "";
   if (!is_let_in) return refuse(unknown_host_page(host));
   const auto method = find_json_method(path, server_->options.version);
   if (!access.has_gateway || !method)
     return refuse(no_call_page(access, path, server_->options.version));
-  if (!reader_.error().empty()) return refuse({.status = 400, .body = "400 Bad Request"});
-  if (reader_.bytes_left() > max_body_bytes()) return refuse(too_large());
+  if (reader_.stated_length() > max_body_bytes()) return refuse(too_large());
   method_ = *method;
   call_.emplace(*server_, place_);
   call_->header(":method", "POST");
   call_->header(":path", method_.path);
   call_->header("content-type", "application/grpc");
-  call_->header("authorization", header_in(head, "authorization"));
+  call_->header("authorization", head.header("authorization"));
   // As in grpc-gateway, a header Grpc-Metadata-NAME becomes the call's metadata NAME.
   for (const std::string_view name :
        {"token", "authorization", "hasleader", "client-api-version"}) {
-    const std::string_view value = header_in(head, text("grpc-metadata-{}", name));
+    const std::string_view value = head.header(text("grpc-metadata-{}", name));
     if (!value.empty()) call_->header(name, value);
   }
-  call_->header("grpc-timeout", header_in(head, "grpc-timeout"));
+  call_->header("grpc-timeout", head.header("grpc-timeout"));
   call_->begin(now);
   phase_ = Phase::Body;
   if (reader_.has_header("expect", "100-continue")) ready_ += "HTTP/1.1 100 Continue\r\n\r\n";

@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "serve/transport/http_reader.h"
 #include "serve/transport/http_text.h"
 #include "serve/transport/json_messages.h"
 #include "serve/transport/json_values.h"
@@ -46,7 +47,7 @@ class JsonConnection : public ServerConnection {
   // Reports whether the method takes a request stream and at least one request has arrived.
   bool is_stream_of_requests() const { return method_.takes_stream && has_request_; }
   void read_head(HostTime now);
-  void begin_call(std::string_view head, std::string_view path, HostTime now);
+  void begin_call(const HttpHead& head, HostTime now);
   void read_body();
   // Passes values to the call while it accepts them, and then the end of the body.
   void take_values();

@@ -1,7 +1,7 @@
 // WebSocketConnection serves the JSON gateway over a WebSocket, for browsers. Like etcd's proxy, it wraps a
 // JsonConnection: each incoming message is a request, and each response line becomes an outgoing message.
 // limits: a message may be as large as a JSON request; headers are limited to 64 KiB and ten seconds.
-//   from: github.com/tmc/grpc-websocket-proxy wsproxy/websocket_proxy.go; RFC 6455 4.2.2, 5.2
+//   from: github.com/tmc/grpc-websocket-proxy wsproxy/websocket_proxy.go
 #pragma once
 
 #include <cstdint>
@@ -9,9 +9,11 @@
 #include <string>
 #include <string_view>
 
+#include "serve/transport/http_reader.h"
 #include "serve/transport/http_text.h"
 #include "serve/transport/json_connection.h"
 #include "serve/transport/server_connection.h"
+#include "serve/transport/websocket_stream.h"
 
 namespace orrery::net {
 
@@ -32,24 +34,20 @@ class WebSocketConnection : public ServerConnection {
  private:
   void read_head(HostTime now);
   // Sends an error page for a request that is not a WebSocket handshake.
-  void refuse(std::string_view head, std::string_view method, std::string_view path);
-  void accept(std::string_view head, std::string_view path, HostTime now);
-  // Handles the complete frames received so far. Returns false on a protocol error.
-  bool read_frames(HostTime now);
-  void on_message(HostTime now);
+  void refuse(const HttpHead& head);
+  void accept(const HttpHead& head, HostTime now);
+  void take_messages(std::string_view bytes, HostTime now);
   // Drops the header of the call's response, and sends each complete line as a message.
   void take_answer();
   void say_line(std::string_view line);
-  void say(std::uint8_t kind, std::string_view payload);
 
   GrpcServerState* server_;
   JsonConnection call_;
   bool is_secure_;
-  bool is_open_ = false;  // the handshake is complete
+  std::optional<WebSocketStream> socket_;  // set once the handshake has arrived
   bool is_over_ = false;
   std::optional<HostTime> since_;
-  std::string incoming_;
-  std::string message_;  // the fragments of the current message
+  std::string incoming_;  // the handshake so far
   // The wrapped call's HTTP response, as far as it is not parsed yet.
   std::string answer_;
   HttpReader response_{HttpReader::Kind::Response};

@@ -23,6 +23,12 @@ std::string head_from_n1(std::string_view request, std::size_t body = 0) {
               body);
 }
 
+net::HttpHead parsed_head(std::string bytes) {
+  net::HttpReader reader;
+  EXPECT_TRUE(reader.read_head(bytes));
+  return reader.head();
+}
+
 // Returns fewer bytes if the connection ends.
 std::string received(int descriptor, std::size_t size) {
   std::string out;
@@ -88,9 +94,11 @@ TEST_F(ProxiedLink, HoldingOneChannelLeavesOthersOpenAndDeliversItsBytesOnReleas
               .stale = {}});
   const std::string snapshot = head_from_n1("POST /raft/snapshot", 2) + "db";
 
-  EXPECT_EQ(links_.passage(2, head_from_n1("GET /raft/stream/msgappv2/1")), Passage::Held);
-  EXPECT_EQ(links_.passage(2, head_from_n1("GET /raft/stream/message/1")), Passage::Open);
-  EXPECT_EQ(links_.passage(2, snapshot), Passage::Held);
+  EXPECT_EQ(links_.passage(2, parsed_head(head_from_n1("GET /raft/stream/msgappv2/1"))),
+            Passage::Held);
+  EXPECT_EQ(links_.passage(2, parsed_head(head_from_n1("GET /raft/stream/message/1"))),
+            Passage::Open);
+  EXPECT_EQ(links_.passage(2, parsed_head(snapshot)), Passage::Held);
   (void)::send(n1_.number(), snapshot.data(), snapshot.size(), MSG_NOSIGNAL);
   links_.set({});
   EXPECT_EQ(received(n2_.number(), snapshot.size()), snapshot);
@@ -100,8 +108,8 @@ TEST_F(ProxiedLink, ASilentCutDeliversItsBytesAfterTheHeal) {
   links_.set({.cut = {{1, 2}}, .held = {}, .stale = {}, .silent = {{1, 2}}});
   const std::string message = head_from_n1("POST /raft", 2) + "hi";
 
-  EXPECT_EQ(links_.passage(2, message), Passage::Silent);
-  EXPECT_EQ(links_.passage(2, "POST /leases HTTP/1.1\r\n\r\n"), Passage::Silent);
+  EXPECT_EQ(links_.passage(2, parsed_head(message)), Passage::Silent);
+  EXPECT_EQ(links_.passage(2, parsed_head("POST /leases HTTP/1.1\r\n\r\n")), Passage::Silent);
   (void)::send(n1_.number(), message.data(), message.size(), MSG_NOSIGNAL);
   links_.set({});
   EXPECT_EQ(received(n2_.number(), message.size()), message);
@@ -112,10 +120,14 @@ TEST_F(ProxiedLink, ALossyLinkAppliesLossToTheMessageStreamAndCutsTheMsgappv2Str
   faults.degraded[{2, 1}] = {.latency = {}, .loss = 50, .reorder = 0};
   links_.set(faults);
 
-  EXPECT_EQ(links_.passage(2, head_from_n1("GET /raft/stream/msgappv2/1")), Passage::Cut);
-  EXPECT_EQ(links_.passage(2, head_from_n1("POST /raft")), Passage::Open);
-  EXPECT_EQ(links_.qualities(2, head_from_n1("GET /raft/stream/message/1")).second.loss, 50U);
-  EXPECT_EQ(links_.qualities(2, head_from_n1("GET /raft/stream/message/1")).first.loss, 0U);
+  EXPECT_EQ(links_.passage(2, parsed_head(head_from_n1("GET /raft/stream/msgappv2/1"))),
+            Passage::Cut);
+  EXPECT_EQ(links_.passage(2, parsed_head(head_from_n1("POST /raft"))), Passage::Open);
+  EXPECT_EQ(
+      links_.qualities(2, parsed_head(head_from_n1("GET /raft/stream/message/1"))).second.loss,
+      50U);
+  EXPECT_EQ(links_.qualities(2, parsed_head(head_from_n1("GET /raft/stream/message/1"))).first.loss,
+            0U);
 }
 
 // Sends the messages "a" to "z" one byte at a time, and returns those that come out.

@@ -9,6 +9,7 @@
 #include "proto/raftpb.h"
 #include "serve/peer/peer_calls.h"
 #include "serve/peer/peer_identity.h"
+#include "serve/transport/http_reader.h"
 #include "serve/transport/http_text.h"
 
 namespace orrery::net {
@@ -112,7 +113,7 @@ TEST(HttpReader, ReadsConsecutiveRequestsByTheirLength) {
   EXPECT_EQ(reader.header("content-length"), "5");
   input += "\r\n";
   ASSERT_TRUE(reader.read_head(input));
-  EXPECT_EQ(reader.head(), "GET /next HTTP/1.1\r\n\r\n");
+  EXPECT_EQ(reader.head().text, "GET /next HTTP/1.1\r\n\r\n");
   EXPECT_TRUE(reader.is_whole());
 }
 
@@ -120,7 +121,7 @@ TEST(HttpReader, ReadsChunksAndTrailersByteByByte) {
   HttpReader reader = reader_after(kChunkedHead);
   std::string input;
   std::string body;
-  for (const char byte : std::string("3 \r\nabc\r\nb;x=y\r\n0123456789a\r\n0\r\nVia: x\r\n\r\n")) {
+  for (const char byte : std::string("3\r\nabc\r\nb;x=y\r\n0123456789a\r\n0\r\nVia: x\r\n\r\n")) {
     EXPECT_FALSE(reader.is_whole());
     input += byte;
     EXPECT_TRUE(reader.read_body(input, body));
@@ -129,6 +130,22 @@ TEST(HttpReader, ReadsChunksAndTrailersByteByByte) {
   input += "next";
   EXPECT_TRUE(reader.read_body(input, body));
   EXPECT_EQ(body + "|" + input, "abc0123456789a|next");
+}
+
+// A watch sends its next request, if any, much later.
+TEST(HttpReader, AChunkIsCompleteBeforeTheNextOneBegins) {
+  HttpReader reader = reader_after(kChunkedHead);
+  std::string input = "3\r\nabc\r";
+  std::string body;
+  ASSERT_TRUE(reader.read_body(input, body));
+  EXPECT_EQ(reader.open_chunk_bytes(), 3U);
+  input += "\n";
+  ASSERT_TRUE(reader.read_body(input, body));
+  EXPECT_EQ(reader.open_chunk_bytes(), 0U);
+  input += "0\r\nAuthorization: late\r\n\r\n";
+  ASSERT_TRUE(reader.read_body(input, body));
+  EXPECT_TRUE(reader.is_whole());
+  EXPECT_EQ(reader.header("authorization"), "");
 }
 
 TEST(HttpReader, MalformedInputGivesTheSameErrorsAsGo) {
@@ -151,20 +168,19 @@ TEST(HttpReader, AResponseWithoutALengthEndsWithItsConnection) {
 
 TEST(PeerIdentity, AdmitsOnlyMembersOfTheClusterWithACompatibleVersion) {
   const PeerIdentity self{.id = NodeId(0xabc), .cluster = 0x12, .release = "3.5.21", .urls = {"u"}};
-  const std::string own = "GET / HTTP/1.1\r\n" + identity_lines(self) + "\r\n";
-  EXPECT_EQ(why_refused(self, own), "");
-  const auto with = [&](const PeerIdentity& other) {
-    return why_refused(self, "GET / HTTP/1.1\r\n" + identity_lines(other) + "\r\n");
+  const auto why = [&](const std::string& headers) {
+    return why_refused(self, reader_after("GET / HTTP/1.1\r\n" + headers + "\r\n").head());
   };
+  EXPECT_EQ(why(identity_lines(self)), "");
+  const auto with = [&](const PeerIdentity& other) { return why(identity_lines(other)); };
   EXPECT_EQ(with({.id = NodeId(1), .cluster = 0x13, .release = "3.6.4", .urls = {}}),
             "cluster ID mismatch");
   EXPECT_EQ(with({.id = NodeId(1), .cluster = 0x12, .release = "2.3.8", .urls = {}}),
             "incompatible version");
-  EXPECT_EQ(why_refused(self,
-                        "GET / HTTP/1.1\r\nX-Server-Version: 3.6.0\r\n"
-                        "X-Min-Cluster-Version: 3.6.0\r\nX-Etcd-Cluster-ID: 12\r\n\r\n"),
+  EXPECT_EQ(why("X-Server-Version: 3.6.0\r\n"
+                "X-Min-Cluster-Version: 3.6.0\r\nX-Etcd-Cluster-ID: 12\r\n"),
             "incompatible version");
-  EXPECT_EQ(why_refused(self, "GET / HTTP/1.1\r\n\r\n"), "incompatible version");
+  EXPECT_EQ(why(""), "incompatible version");
 }
 
 TEST(PeerCalls, RoundTripThroughHttp) {

@@ -102,7 +102,7 @@ TEST(WebSocketConnection, AMaskedFrameIsUnmaskedAndDecodedAsARequest) {
   const HostTime now = std::chrono::steady_clock::now();
   EXPECT_TRUE(connection.receive(
       "GET /v3/kv/put HTTP/1.1\r\nHost: door\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-      "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
+      "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
       now));
 
   EXPECT_TRUE(connection.receive(masked_frame(R"({"key":"Zm9v"})"), now));

@@ -39,7 +39,7 @@
 //
 // Read tokens.h next, for the two kinds of token, simple ones and JWTs, and then auth_store.cc, which follows the
 // diagram. permissions.h compares ranges, users_and_roles.cc makes the changes, and auth_records.cc stores them in the
-// backend, the member's database on disk. The callers are in server/lanes: auth/auth_calls.cc logs in,
+// backend, the member's database on disk. The callers are in server/: auth/auth_calls.cc logs in,
 // calls/request_checks.cc authenticates, and auth/apply_auth.cc authorizes. You can skip the other files here, which
 // have standard algorithms and what the simulator needs, and ORRERY_FIELDS, which lists a type's state for it.
 // Encryption is not our subject, and neither is trust between members: a caller that poses as a peer of a member gets

@@ -38,7 +38,7 @@
 //
 // Read on in lessor.cc, for what every member does, and in countdown.h and countdown.cc, for the primary. The lessor
 // itself neither proposes entries nor deletes keys. The server's lanes do, each of which models one of etcd's threads
-// (goroutines). In server/lanes, leases/apply_leases.cc grants and revokes, leases/lease_renewal.cc renews, and
+// (goroutines). In server/, leases/apply_leases.cc grants and revokes, leases/lease_renewal.cc renews, and
 // leases/lease_lane.h and .cc look for expired leases. Checkpoints are off by default, so leave checkpoints.cc for
 // last. You can skip invariants.cc, and lessor_rules.h, which has the settings in `rules_` (not the three rules above).
 //

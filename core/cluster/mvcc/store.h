@@ -57,7 +57,7 @@
 // The writer sees what it puts there at once (View::Batch), and readers see it after end_tx (View::Read). It survives a
 // crash only after the backend's next commit, which has nothing to do with committing a Raft entry.
 //
-// The store takes no locks and never commits the backend. Its callers in server/lanes do both. They also check
+// The store takes no locks and never commits the backend. Its callers in server/ do both. They also check
 // permissions, and report each change to the watchers and to the lessor, which manages the leases. Those callers run in
 // Orrery's simulator, which can pause or crash a member between two calls. So long jobs are cut into several calls.
 //

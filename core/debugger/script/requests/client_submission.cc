@@ -246,6 +246,7 @@ Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
     call.plan.finds_leader = needs_leader && call.style.as_etcdctl && !endpoints.empty();
     if (endpoints.size() > 1 || call.plan.finds_leader) call.endpoints = endpoints;
   }
+  call.plan.gets_roles = typed.arguments.is_on("--detail");
   if (call.style.as_etcdctl) plan_as_etcdctl(call, world);
   if (const auto chosen = choose_timeout(call.plan, typed.arguments); !chosen)
     return fail(chosen.error());

@@ -29,6 +29,8 @@ struct CallPlan {
   bool waits_forever = false;         // its request has no deadline
   bool timeout_covers_login = false;  // the clock starts before the client is made
   bool is_stream = false;             // so an error that the member sends is final
+  // `user get --detail` also gets each of the user's roles. It follows from the command's text and is not in digests.
+  bool gets_roles = false;
 
   // etcdctl lists the members with a client of its own, which logs in only if a member asks for that.
   bool logs_in_on_demand() const { return !lists_members_at.empty(); }

@@ -56,12 +56,7 @@ bool goes_on_disarming(Call& call, const CallAnswer& answer) {
   return !call.auxiliary.empty();
 }
 
-// Whether this is `user get --detail`, for which the client also gets each of the user's roles.
-bool asks_for_roles(const Call& call) {
-  return get_if<rpc::AuthUserGetRequest>(get_if<rpc::AuthRequest>(&call.request)) != nullptr &&
-         call.line.contains(" --detail");
-}
-
+// The first response names the user's roles, and each later one describes one of them.
 bool goes_on_getting_roles(Call& call, const CallAnswer& answer) {
   if (answer.error) return false;
   call.parts.push_back({.via = call.via, .took = {}, .answer = answer});
@@ -79,7 +74,7 @@ bool goes_on_getting_roles(Call& call, const CallAnswer& answer) {
 // Returns true if the call needs another request before it completes: an auxiliary request, or the call itself again.
 bool goes_on(Call& call, const CallAnswer& answer) {
   if (enables_auth(call.request)) return goes_on_enabling(call, answer);
-  if (asks_for_roles(call)) return goes_on_getting_roles(call, answer);
+  if (call.plan.gets_roles) return goes_on_getting_roles(call, answer);
   return disarms_all(call.request) && goes_on_disarming(call, answer);
 }
 
@@ -109,7 +104,7 @@ void take_response(ClientContext& context, std::uint64_t number, const CallAnswe
   if (goes_on(call, answer)) return context.library.send_call(context, number);
   CallAnswer last = answer;
   join_chunks(call, last);
-  if (!last.error && asks_for_roles(call)) last = call.parts.front().answer;
+  if (!last.error && call.plan.gets_roles) last = call.parts.front().answer;
   if (!call.alarms.empty())
     last.response = rpc::MaintenanceResponse(rpc::AlarmResponse{{}, call.alarms});
   if (call.each) return record_endpoint_result(context, number, std::move(last));

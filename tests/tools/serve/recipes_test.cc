@@ -18,7 +18,7 @@ class RecipeCallers {
     std::vector<RpcEvent> events;
     recipes.begin({.events = events, .responses = responses},
                   {.call_id = call_id,
-                   .caller = {.member = 1, .peer = "a caller"},
+                   .caller = {.member = 1, .peer = "a caller", .token = token},
                    .method = method,
                    .request = std::move(request)});
     run(std::move(events));
@@ -57,6 +57,18 @@ class RecipeCallers {
     return LeaseId(id);
   }
 
+  // Enables auth, and makes the later calls as root.
+  void log_in_as_root() {
+    callers.ask(rpc::AuthRequest(rpc::AuthUserAddRequest{
+        .name = "root", .password = "pw", .options = {}, .hashed_password = {}}));
+    callers.ask(rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{.user = "root", .role = "root"}));
+    callers.ask(rpc::AuthRequest(rpc::AuthEnableRequest{}));
+    const CallId login =
+        callers.ask(rpc::AuthRequest(rpc::AuthenticateRequest{.name = "root", .password = "pw"}));
+    const auto response = get<rpc::Response>(callers.responses_to(login).at(0).what);
+    token = get<rpc::AuthenticateResponse>(get<rpc::AuthResponse>(response)).token;
+  }
+
   std::vector<RpcResponse> responses_to(CallId call_id) const {
     std::vector<RpcResponse> out;
     for (const RpcResponse& one : responses) {
@@ -72,6 +84,7 @@ class RecipeCallers {
   testing::Callers callers;
   LockElectionServices recipes;
   std::vector<RpcResponse> responses;
+  std::string token;
 
  private:
   CallId next_ = 1'000'000;
@@ -129,6 +142,23 @@ TEST(LockElectionServices, ACanceledWaiterLeavesNoKeyBehind) {
 
   EXPECT_TRUE(memory.lessor.keys_of(LeaseId(2)).empty());
   EXPECT_TRUE(memory.streams.empty());
+}
+
+// As on etcd 3.4.23, whose clean-up names no user.
+TEST(LockElectionServices, WithAuthEnabledACanceledWaiterKeepsItsKey) {
+  for (const ExtraMethod method : {ExtraMethod::Lock, ExtraMethod::Campaign}) {
+    RecipeCallers service;
+    const LeaseId holder = service.lease(1);
+    const LeaseId waiter = service.lease(2);
+    service.log_in_as_root();
+    service.call(method, named("m", holder));
+
+    service.cancel(service.call(method, named("m", waiter)));
+
+    const server::VolatileState& memory = service.callers.world().member(1).running();
+    EXPECT_EQ(memory.lessor.keys_of(waiter).size(), 1U);
+    EXPECT_TRUE(memory.streams.empty());
+  }
 }
 
 TEST(LockElectionServices, AnElectionIsWonProclaimedObservedAndResigned) {

@@ -312,7 +312,9 @@ bool LockElectionServices::cancel(Output output, CallId call_id) {
   if (found == recipes_.end()) return false;
   Recipe& recipe = found->second;
   unwatch(output, recipe);
-  // A caller that stops waiting for a lock also gives up its place in the queue.
+  // A caller that stops waiting for a lock also gives up its place in the queue. etcd cleans up in a context of its
+  // own, which names no user. So with auth enabled that is refused, and the key stays until its lease ends.
+  recipe.caller.token.clear();
   if (!recipe.key.empty() && recipe.method == ExtraMethod::Lock) {
     send_ignoring_response(output, recipe.caller, delete_of(recipe.key));
   } else if (!recipe.key.empty() && is_election(recipe.method)) {

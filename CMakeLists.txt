@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(orrery VERSION 0.4.6 LANGUAGES CXX)
+project(orrery VERSION 0.4.7 LANGUAGES CXX)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "Orrery needs g++ 16, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. ./labs/start can install it.")

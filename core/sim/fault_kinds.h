@@ -81,8 +81,9 @@ struct WipeDisk {
 };
 
 // SIGSTOP or SIGCONT. The clock of a paused process keeps running, and messages to it wait in the socket buffers.
-//   differs: etcd 3.4 closes a paused member's peer streams after five seconds of silence, which loses the messages in
-//            them. Orrery counts such a member as disconnected, but still delivers those messages.
+//   differs: etcd 3.4, 3.5.37, 3.6.18 and 3.7.5 close a paused member's peer streams after five seconds of silence,
+//            which loses the messages in them. Orrery counts such a member as disconnected, but still delivers those
+//            messages.
 struct PauseProcess {
   bool paused = true;
 

@@ -1,6 +1,7 @@
 // Puts the packets that a step sent onto the simulated network, or drops them.
 #include <utility>
 
+#include "base/switches/changes.h"
 #include "base/switches/corrections.h"
 #include "base/text.h"
 #include "sim/external_node/go_raft.h"
@@ -30,11 +31,12 @@ bool runs_program(const client::Client& client) {
 // An agent without a deadline is meant to hang, so its call does not count.
 bool is_awaited_for_good(const client::Client& client, std::uint64_t number) {
   const client::Call* call = client.calls().find(number);
-  return call != nullptr && !call->has_deadline && (call->is_keep_alive || call->style.as_etcdctl);
+  if (call == nullptr || call->has_deadline) return false;
+  return call->program == 0 || call->is_keep_alive || call->style.as_etcdctl;
 }
 
 // TCP retransmits what a cut link loses, so a stream has no gaps: its messages wait until the link heals. A unary call
-// has a connection of its own, as with etcdctl, which is lost with the call, unless a program waits for it without a
+// has a connection of its own, as with etcdctl, which is lost with the call, unless the client waits for it without a
 // deadline.
 bool is_retransmitted(const World& world, const Packet& packet) {
   const bool to_client = packet.to.kind == Address::Kind::Client;
@@ -57,11 +59,11 @@ bool is_retransmitted(const World& world, const Packet& packet) {
   return true;
 }
 
-// Only etcd 3.4 times out on a silent stream. Later releases still set the timeout on their HTTP transport's Dial,
-// which Go ignores now that the transport has a DialContext.
+// etcd 3.5.0 lost the timeout: it was set on the HTTP transport's Dial, which Go ignores if there is a DialContext.
 // from: etcd client/pkg/transport (timeout_transport.go, transport.go)
 bool has_read_timeout(const server::Member& reader) {
-  return reader.program() == nullptr && reader.plan().version == server::Version::V3_4;
+  if (!reader.behavior().release_does(switches::Change::SilentStreamsTimeOut)) return false;
+  return reader.program() == nullptr;
 }
 
 bool is_silent_link(const World& world, std::uint32_t from, std::uint32_t to) {

@@ -70,7 +70,7 @@ void expect_runs_to_keep_model(const std::string& release, const std::string& mo
     EXPECT_NE(script::to_text(script::record(*old)).find("\nset " + model + "\n"),
               std::string::npos)
         << name;
-    EXPECT_FALSE(replay_text(with_replaced(bytes, model, "model 11"))) << name;
+    EXPECT_FALSE(replay_text(with_replaced(bytes, model, "model 12"))) << name;
   }
 }
 
@@ -117,18 +117,23 @@ TEST_F(OldRuns, OfOrrery045ReplayAndKeepTheirServerModelWhenSavedAgain) {
   expect_runs_to_keep_model("0.4.5", "model 10");
 }
 
+// Their removed leaders serve reads, their newest releases keep silent streams, and their commands all have a deadline.
+TEST_F(OldRuns, OfOrrery046ReplayAndKeepTheirServerModelWhenSavedAgain) {
+  expect_runs_to_keep_model("0.4.6", "model 11");
+}
+
 TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
   const std::string saved = script::to_text(script::record(sim::Timeline()));
-  ASSERT_NE(saved.find("\nset model 11\n"), std::string::npos) << saved;
+  ASSERT_NE(saved.find("\nset model 12\n"), std::string::npos) << saved;
   const auto same = replay_text(saved);
   ASSERT_TRUE(same) << same.error().detail;
   EXPECT_FALSE(same->world().config().settings.legacy);
 
-  const auto newer = replay_text(with_replaced(saved, "model 11", "model 12"));
+  const auto newer = replay_text(with_replaced(saved, "model 12", "model 13"));
   ASSERT_FALSE(newer);
-  EXPECT_NE(newer.error().detail.find("version \"12\" of the simulated server"), std::string::npos)
+  EXPECT_NE(newer.error().detail.find("version \"13\" of the simulated server"), std::string::npos)
       << newer.error().detail;
-  EXPECT_FALSE(replay_text(with_replaced(saved, "model 11\n", "model 11\nset stock-details 1\n")));
+  EXPECT_FALSE(replay_text(with_replaced(saved, "model 12\n", "model 12\nset stock-details 1\n")));
 }
 
 TEST(NewRuns, SayIfAChangedCoreMadeThemAndSoDoesAReplayThatDiverges) {

@@ -618,3 +618,26 @@ ORRERY_BUG(RevokeQueueOutlivesLeadership,
     .symptoms = {Lease, Lost},
     .preconditions = {SeveralMembers},
     .damages_data = true)
+
+ORRERY_BUG(RemovedLeaderAnswersReads,
+    .name = "removed_leader_answers_reads",
+    .card = "B40", .issue = "#22652", .fix = "#22652", .severity = Critical,
+    .affected = "all of 3.4, 3.5.35 and before, all of 3.6 and 3.7",
+    .invariant = "LinearizableReads",
+    .sentence = "A leader that has removed itself from a cluster of two sees one voter left, and takes itself for "
+                "that voter. It answers reads without asking the other member, which may have moved on.",
+    .lines = {{V3_4, 0, kOpen}, {V3_5, 0, 36}, {V3_6, 0, kOpen}, {V3_7, 0, kOpen}},
+    .symptoms = {Stale},
+    .preconditions = {SeveralMembers})
+
+ORRERY_BUG(AlarmDropsAuthChecks,
+    .name = "alarm_drops_auth_checks",
+    .card = "B41", .issue = "#22386", .fix = "#22386", .severity = Critical,
+    .affected = "all of 3.4, 3.5.35 and before",
+    .invariant = "StateEq",
+    .sentence = "A member that applies an alarm stops checking the permissions of entries. A restart brings the "
+                "checks back, so that member then rejects a delete that the others apply.",
+    .lines = {{V3_4, 0, kOpen}, {V3_5, 0, 36}},
+    .symptoms = {Differ, Lost},
+    .preconditions = {Auth},
+    .damages_data = true)

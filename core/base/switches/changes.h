@@ -99,9 +99,11 @@ enum class Change : std::uint16_t {
   WatchReportsTokenErrors,
   ClientReopensWatchForToken,
   ClientAcceptsWatchRefusal,
+  // -- This came with model 12.
+  SilentStreamsTimeOut,
 };
 
-inline constexpr std::size_t kChanges = 74;
+inline constexpr std::size_t kChanges = 75;
 static_assert(kChanges <= kMaxSwitches, "raise kMaxSwitches");
 
 }  // namespace orrery::switches

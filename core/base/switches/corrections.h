@@ -66,6 +66,7 @@ enum class Correction : std::uint16_t {
   TtlIsAnsweredWhereItArrives,
   WatchRefusalsDependOnRelease,
   EmptyWatchKeyIsSmallest,
+  RemovedLeaderConfirmsReads,
 };
 
 }  // namespace orrery::switches

@@ -211,6 +211,11 @@ constexpr std::array kCorrectionRows{
     CorrectionRow{Correction::EmptyWatchKeyIsSmallest, "EmptyWatchKeyIsSmallest", 11,
                   "etcdserver/api/v3rpc/watch.go (recvLoop)",
                   "A watch's empty key becomes the smallest key before its permission is checked."},
+    CorrectionRow{
+        Correction::RemovedLeaderConfirmsReads, "RemovedLeaderConfirmsReads", 12,
+        "3.5.36 raft/raft.go (stepLeader)",
+        "A leader that has removed itself does not take itself for the sole voter, unless "
+        "it has the bug #22652."},
 };
 
 }  // namespace

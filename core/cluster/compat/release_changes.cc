@@ -359,6 +359,12 @@ constexpr std::array kChangeRows{
               {25, 7, 0, 0},
               "clientv3 watch.go (run)",
               "The client cancels a watch that is refused for its token."},
+    ChangeRow{Change::SilentStreamsTimeOut,
+              "SilentStreamsTimeOut",
+              {0, 37, 18, 5},
+              "#23081 #23080 #23079",
+              "A member closes the stream of a peer from which it has read nothing for 5 s, and so "
+              "loses the messages that wait in it."},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 

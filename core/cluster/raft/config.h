@@ -33,12 +33,13 @@ enum class ReadOnlyOption : std::uint8_t {
 };
 
 using switches::Bug;
+using switches::Correction;
 
 // The historical bugs that this node has (bugs.cc), normally none.
 struct Bugs {
   switches::BugSet set;
 
-  // Returns the bugs that are in Raft, in the order that digests fix.
+  // Returns the bugs that Raft's digest covers, in the order that it fixes. The member's digest covers later ones.
   std::array<switches::NamedSwitch, 5> named() const;
 
   template <class F>
@@ -74,6 +75,7 @@ struct Config {
   bool disable_conf_change_validation = false;  // the leader accepts any configuration change
   bool step_down_on_removal = false;            // a leader that is no voter any more steps down
   Bugs bugs = {};
+  switches::CorrectionSet lacked_corrections = {};  // not state: it follows from an old run's model
   std::uint64_t max_entries_per_msg = 0;  // in a MsgApp; 0 = only max_size_per_msg limits them
 
   template <class F>

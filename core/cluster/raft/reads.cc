@@ -4,6 +4,7 @@
 
 #include "base/safety_rules.h"
 #include "base/switches/bugs.h"
+#include "base/switches/corrections.h"
 #include "raft/log_lines.h"
 #include "raft/replication.h"
 
@@ -64,9 +65,20 @@ static void start_read(State& raft, const Message& request) {
   broadcast_heartbeat(raft, context);
 }
 
+// A leader that has removed itself goes on leading until it exits. The one voter that is left is then another member,
+// which can elect itself and accept writes.
+static bool is_sole_voter(const State& raft) {
+  if (!raft.cluster.is_singleton()) return false;
+  if (raft.cluster.is_voter(raft.id())) return true;
+  /// Bug #22652: the leader takes itself for the sole voter, and answers with `raft.log.committed()` at once.
+  if (raft.has_bug(Bug::RemovedLeaderAnswersReads)) return true;
+  if (!raft.has_correction(Correction::RemovedLeaderConfirmsReads)) return true;
+  return false;
+}
+
 void on_read_index(State& raft, const Io& /*io*/, const Message& m) {
   // A sole voter is its own majority, so no other leader can exist. Like etcd, it skips condition 1 as well.
-  if (raft.cluster.is_singleton()) return answer_read(raft, m, raft.log.committed());
+  if (is_sole_voter(raft)) return answer_read(raft, m, raft.log.committed());
   if (knows_commit_index(raft)) return start_read(raft, m);
   /// Bug #7331: the read starts anyway, at `raft.log.committed()`, which may be too low.
   if (raft.has_bug(Bug::ReadindexBeforeTermCommit)) return start_read(raft, m);

@@ -39,7 +39,7 @@
 // - A comment with three slashes is what it says about the condition below, when a user asks why something happened.
 // - Read `follows(rule)` as true, and `by_rule(rule, condition)` as the condition. A user can switch the rule off to
 //   see what it prevents.
-// - Read `has_bug(...)` as false. It brings back a mistake that etcd once made.
+// - Read `has_bug(...)` as false. It brings back a mistake that etcd once made. Read `has_correction(...)` as true.
 // - A `note_...` call only writes a line of etcd's diagnostic output.
 //
 //   from: raft paper Figure 2; etcd raft raft.go (raft)
@@ -100,6 +100,7 @@ struct State {
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return config.bugs.set.has_bug(bug, where);
   }
+  bool has_correction(Correction which) const { return !config.lacked_corrections.has(which); }
 
   ORRERY_FIELDS(config, term, vote, log, cluster, role, election_elapsed,
                 randomized_election_timeout, messages, after_append, read_states, postponed_reads);

@@ -258,6 +258,17 @@ void Client::begin(ClientContext& context, const ExternalClientCommand& command)
 
 // ---- Lookups
 
+std::optional<Nanos> Client::promising_dial(const Call& call, Nanos now) const {
+  const Process* process = state_.processes.find(call.process);
+  if (process == nullptr) return std::nullopt;
+  std::optional<Nanos> first;
+  for (const Connection& one : process->connections) {
+    if (one.state != Connection::State::Backoff || one.reach == MemberReach::Refusing) continue;
+    if (one.dials_at >= now) first = std::min(first.value_or(one.dials_at), one.dials_at);
+  }
+  return first;
+}
+
 const Watch* Client::find_watch(std::string_view name) const {
   const std::uint64_t* number = state_.named_watches.find(name);
   return number == nullptr ? nullptr : state_.watches.find(*number);

@@ -97,6 +97,8 @@ class Client {
   // Whether the client has a watch, a poll or a program with this name.
   bool has(std::string_view name) const;
   const OrderedMap<TimerId, Nanos>& timers() const { return state_.timers; }
+  // When the call's process next dials a member whose port is open again. Absent if it has no such dial ahead.
+  std::optional<Nanos> promising_dial(const Call& call, Nanos now) const;
   // The traffic of v2 long polls and of v3 streams.
   const WatchCost& old_traffic() const { return state_.old_traffic; }
   const WatchCost& new_traffic() const { return state_.new_traffic; }

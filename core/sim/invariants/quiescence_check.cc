@@ -64,11 +64,29 @@ bool reaches(const sim::World& world, std::uint32_t leader, std::uint32_t follow
   return !holds_snapshots || !awaits_snapshot(world.member(leader), world.member(follower));
 }
 
+// Whether a command without a deadline can get no further until a fault is repaired. It first gets as long as a member
+// takes to report a timeout, and a client to notice a dead connection.
+bool is_stranded(const sim::World& world, const client::Client& client, std::uint64_t number) {
+  const client::Call& call = *client.calls().find(number);
+  if (call.has_deadline || call.program != 0) return false;
+  if (world.now() < call.invoked + client::kSilenceLimit.value()) return false;
+  if (call.progress == client::SendState::AwaitsConnection) {
+    const Nanos* wakes_at =
+        client.timers().find(client::TimerId{client::TimerId::Kind::Call, number});
+    if (wakes_at != nullptr && *wakes_at <= world.now()) return false;
+    return !client.promising_dial(call, world.now());
+  }
+  const std::uint32_t leader = sim::leader_number(world);
+  return call.via > world.member_count() || !goes_ahead(world, call.via) || leader == 0 ||
+         !reaches(world, leader, call.via);
+}
+
 Reason open_call(const sim::World& world) {
   for (const auto& [no, client] : world.clients()) {
-    if (client->open_calls().empty()) continue;
-    const std::uint64_t call = client->open_calls().first()->first;
-    return text("c{} is waiting for the response to `{}`", no, client->calls().find(call)->line);
+    for (const auto& [call, is_open] : client->open_calls()) {
+      if (is_stranded(world, *client, call)) continue;
+      return text("c{} is waiting for the response to `{}`", no, client->calls().find(call)->line);
+    }
   }
   return std::nullopt;
 }

@@ -1,6 +1,7 @@
 // Decides whether a world has settled, meaning that only heartbeats remain. Every call has been answered, every
 // member that the leader can reach has applied all committed entries, no other message is in flight, no watcher is
 // behind and no compaction is running. Anything partitioned or held is ignored, because waiting would not change it.
+// So is a command without a deadline that only a repair can help.
 #pragma once
 
 #include <cstdint>

@@ -27,8 +27,9 @@ std::string without_spaces(std::string_view text) {
 
 // Reports whether the release that recorded the attempt writes commands as this one does.
 bool spells_commands_alike(const Attempt& attempt) {
-  return attempt.release == release() || attempt.release == "0.4.5" || attempt.release == "0.4.4" ||
-         attempt.release == "0.4.3" || attempt.release == "0.3.1" || attempt.release == "0.2.0";
+  return attempt.release == release() || attempt.release == "0.4.6" || attempt.release == "0.4.5" ||
+         attempt.release == "0.4.4" || attempt.release == "0.4.3" || attempt.release == "0.3.1" ||
+         attempt.release == "0.2.0";
 }
 
 std::string checksum_with_line(std::size_t part, const Attempt& attempt, std::string_view line) {

@@ -133,7 +133,12 @@ TEST(Presets, AnOlderServerModelLacksTheBugsThatCameAfterIt) {
   const BugSet all = known_bugs_of({.line = Version::V3_7, .patch = 5});
   EXPECT_EQ(known_to_model(all, Version::V3_7, 9),
             BugSet{Bug::CompactStopsAtGenerationEndingAtRev});
-  EXPECT_EQ(known_to_model(all, Version::V3_7, 10), all);
+  BugSet earlier = all;
+  earlier.remove(RemovedLeaderAnswersReads);
+  EXPECT_NE(earlier, all);
+  EXPECT_EQ(known_to_model(all, Version::V3_7, 10), earlier);
+  EXPECT_EQ(known_to_model(all, Version::V3_7, 11), earlier);
+  EXPECT_EQ(known_to_model(all, Version::V3_7, 12), all);
 }
 
 TEST(Bugs, TheCatalogIsInNumericOrder) {
@@ -157,6 +162,8 @@ TEST(Presets, ABugIsOffFromThePatchReleaseThatFixedIt) {
   EXPECT_TRUE(ends_at(DefragRenameSkipsDirSync, Version::V3_5, 37));
   EXPECT_TRUE(ends_at(DefragRenameSkipsDirSync, Version::V3_6, 18));
   EXPECT_TRUE(ends_at(DefragRenameSkipsDirSync, Version::V3_7, 5));
+  EXPECT_TRUE(ends_at(RemovedLeaderAnswersReads, Version::V3_5, 36));
+  EXPECT_TRUE(ends_at(AlarmDropsAuthChecks, Version::V3_5, 36));
 }
 
 TEST(Presets, LegacyPresetsOmitBugSwitchesThatWereAddedLater) {

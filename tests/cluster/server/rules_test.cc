@@ -143,6 +143,7 @@ TEST(Behavior, AnOrreryReleaseMapsToItsServerModel) {
   EXPECT_EQ(server_model_of("0.4.3"), 8U);
   EXPECT_EQ(server_model_of("0.4.4"), 9U);
   EXPECT_EQ(server_model_of("0.4.5"), 10U);
+  EXPECT_EQ(server_model_of("0.4.6"), 11U);
   EXPECT_EQ(server_model_of("0.10.0"), kServerModel);
   EXPECT_EQ(server_model_of(orrery::release()), kServerModel);
 }
@@ -276,8 +277,7 @@ std::string section() {
       "\n## Behavior by patch release\n\n"
       "With `--as v3.5.26`, a member reports that etcd release and has its behavior.\n"
       "The newest releases are 3.4.45, 3.5.37, 3.6.18 and 3.7.5. Among releases after 3.5.33, "
-      "3.6.14 and 3.7.1, the only changes that depend on the patch number in Orrery are the "
-      "directory fsync fixes.\n"
+      "3.6.14 and 3.7.1, Orrery has only the changes and the bug fixes that are listed here.\n"
       "This section is generated from `core/cluster/compat` by\n"
       "`ORRERY_REWRITE=1 build/bin/server_test --gtest_filter='RulesPage*'`.\n\n"
       "### Behavior\n\n"

@@ -105,9 +105,16 @@ void undo_from(Change first, ChangeSet& changes) {
   }
 }
 
+// requires: model < 12
+Bug last_bug_of(std::uint32_t model) {
+  if (model >= 10) return Bug::RevokeQueueOutlivesLeadership;
+  return model == 1 ? Bug::AcceptMsgForOtherId : Bug::DefragFailureLeavesNilTx;
+}
+
 }  // namespace
 
 std::uint32_t server_model_of(std::string_view orrery_release) {
+  if (orrery_release == "0.4.6") return 11;
   if (orrery_release == "0.4.5") return 10;
   if (orrery_release == "0.4.4") return 9;
   if (orrery_release == "0.4.3") return 8;
@@ -123,8 +130,8 @@ std::uint32_t server_model_of(std::string_view orrery_release) {
 }
 
 BugSet known_to_model(const BugSet& bugs, Version line, std::uint32_t model) {
-  if (model >= 10) return bugs;
-  const Bug last = model == 1 ? Bug::AcceptMsgForOtherId : Bug::DefragFailureLeavesNilTx;
+  if (model >= 12) return bugs;
+  const Bug last = last_bug_of(model);
   BugSet out;
   for (const Bug one : bugs.list()) {
     if (one <= last) out.add(one);
@@ -144,6 +151,8 @@ Behavior as_recorded(Behavior behavior, const Release& release,
   if (model < 5) undo_from(Change::FastLeaseKeepAlive, changes);
   if (model < 4) undo_from(Change::UnknownMemberPanics, changes);
   if (legacy || model < 3) undo_from(Change::PromotionWaitsForApply, changes);
+  if (legacy || model < 12)
+    changes.set(Change::SilentStreamsTimeOut, release.line == Version::V3_4);
   // Model 1 had some corrections of model 2, depending on its switches. The calls below undo the others.
   const std::uint32_t last_model = legacy ? 2 : model;
   for (const CorrectionRow& row : correction_table()) {

@@ -34,8 +34,8 @@ struct LegacyModel {
 };
 
 // The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2, 3 in 0.3.0, 4 in 0.3.1, 5 in 0.4.0, 6 in
-// 0.4.1, 7 in 0.4.2, 8 in 0.4.3, 9 in 0.4.4, 10 in 0.4.5, 11 in 0.4.6. Saved runs carry it from 2 on.
-inline constexpr std::uint32_t kServerModel = 11;
+// 0.4.1, 7 in 0.4.2, 8 in 0.4.3, 9 in 0.4.4, 10 in 0.4.5, 11 in 0.4.6, 12 in 0.4.7. Saved runs carry it from 2 on.
+inline constexpr std::uint32_t kServerModel = 12;
 
 // Returns the model of the given Orrery release. The first record format names no release, so an empty string is old.
 std::uint32_t server_model_of(std::string_view orrery_release);
@@ -96,6 +96,21 @@ constexpr bool clients_ignore_acknowledgments(std::uint32_t model) {
 // have none get 5 s, an observer outlives its watch, a candidate checks its key, and a resignation is a plain delete.
 constexpr bool clients_approximate_etcdctl(std::uint32_t model) {
   return model < 11;
+}
+
+// Whether a simulated command for which etcdctl sets no deadline fails after 16 s all the same.
+constexpr bool clients_invent_deadlines(std::uint32_t model) {
+  return model < 12;
+}
+
+// Whether a simulated client may log in again and again for one request, without using up its attempts.
+constexpr bool clients_log_in_without_limit(std::uint32_t model) {
+  return model < 12;
+}
+
+// Whether $ETCD_LOCK_REV is the create revision of the holder's key, and not the revision at which it got the lock.
+constexpr bool locks_report_create_revision(std::uint32_t model) {
+  return model < 12;
 }
 
 // Whether digests leave out how far a client has come with its calls, watches and connections. Digests are cached and

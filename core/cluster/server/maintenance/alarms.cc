@@ -32,6 +32,7 @@ bool Alarms::raise(backend::Backend& backend, NodeId member, rpc::AlarmType type
 bool Alarms::lower(backend::Backend& backend, NodeId member, rpc::AlarmType type) {
   if (!raised_.erase(std::pair{type, member})) return false;
   backend.erase(backend::Bucket::Alarm, alarm_row_key(member, type));
+  if (!any(type)) have_dropped_auth_checks_ = false;
   return true;
 }
 
@@ -49,7 +50,7 @@ std::vector<rpc::AlarmMember> Alarms::list(rpc::AlarmType type) const {
 }
 
 Result<void> Alarms::restore(const backend::Backend& backend) {
-  raised_.clear();
+  *this = {};
   Result<void> done;
   backend.range(backend::View::Batch, backend::Bucket::Alarm, "", "", 0,
                 [&](BytesView key, BytesView /*value*/) {

@@ -25,11 +25,22 @@ class Alarms {
   // Reads the alarms from the backend. Fails with Corrupt, naming the record.
   Result<void> restore(const backend::Backend& backend);
 
-  ORRERY_FIELDS(raised_);
+  // Only a member with the bug #22386 loses the permission checks of its entries to an alarm. It has them again when
+  // the last alarm of a type is cleared, and when the alarms are restored.
+  void bug_drop_auth_checks() { have_dropped_auth_checks_ = true; }
+  bool have_dropped_auth_checks() const { return have_dropped_auth_checks_; }
+
+  template <class F>
+  void fields(F&& f) const {
+    f("raised_", raised_);
+    // Visited only when set, so that the digests in older saved runs stay valid.
+    if (have_dropped_auth_checks_) f("have_dropped_auth_checks_", have_dropped_auth_checks_);
+  }
   friend bool operator==(const Alarms&, const Alarms&) = default;
 
  private:
   OrderedMap<std::pair<rpc::AlarmType, NodeId>, bool> raised_;
+  bool have_dropped_auth_checks_ = false;
 };
 
 // Formats an alarm as the Status call does: "memberID:5 alarm:NOSPACE".

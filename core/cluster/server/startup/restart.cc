@@ -115,6 +115,8 @@ raft::Config raft_config(const Context& context) {
   config.check_quorum = true;
   config.max_entries_per_msg = settings.max_append_entries;
   config.bugs = {context.behavior().bugs};
+  if (!context.has_correction(Correction::RemovedLeaderConfirmsReads))
+    config.lacked_corrections.add(Correction::RemovedLeaderConfirmsReads);
   return config;
 }
 

@@ -57,6 +57,8 @@ Result<void> may_apply(const Context& context, const rpc::InternalRequest& reque
       bug_revokes_unchecked(context, request.request)) {
     return {};
   }
+  /// Bug #22386: since an alarm, the entry is applied whatever `request.username` may do.
+  if (context.has_bug(Bug::AlarmDropsAuthChecks) && alarms.have_dropped_auth_checks()) return {};
   const auth::AuthInfo user{.username = request.username, .revision = request.auth_revision};
   return authorize_entry(context, user, request.request);
 }

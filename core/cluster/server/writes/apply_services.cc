@@ -178,6 +178,14 @@ Outcome apply_auth_request(Context& context, const rpc::AuthRequest& request) {
 
 // ---- Alarms
 
+void raise_alarm(const Context& context, const rpc::AlarmRequest& request) {
+  Alarms& alarms = context.memory.alarms;
+  const bool is_first = !alarms.any(request.alarm);
+  alarms.raise(context.memory.backend, request.member_id, request.alarm);
+  /// Bug #22386: if the alarm `is_first` of its type, its checks replace those of permissions instead of joining them.
+  if (context.has_bug(Bug::AlarmDropsAuthChecks) && is_first) alarms.bug_drop_auth_checks();
+}
+
 // The response lists the alarms that were asked for, raised or lowered.
 Outcome apply_alarm(Context& context, const rpc::AlarmRequest& request) {
   VolatileState& memory = context.memory;
@@ -187,7 +195,7 @@ Outcome apply_alarm(Context& context, const rpc::AlarmRequest& request) {
     case rpc::AlarmAction::Get: response.alarms = memory.alarms.list(request.alarm); break;
     case rpc::AlarmAction::Activate:
       if (request.alarm == rpc::AlarmType::None) break;
-      memory.alarms.raise(memory.backend, request.member_id, request.alarm);
+      raise_alarm(context, request);
       response.alarms = {{request.member_id, request.alarm}};
       break;
     case rpc::AlarmAction::Deactivate:

@@ -1,4 +1,7 @@
 // Executes client commands: submits the request and, by default, steps the simulation until the response arrives.
+#include <algorithm>
+#include <optional>
+
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "script/console/interpreter.h"
@@ -25,6 +28,33 @@ std::string_view kind_of(const client::ClientCommand& command) {
   return holds_alternative<client::BeginPoll>(command) ? "poll" : "program";
 }
 
+// When the next thing happens that may help the last request: a fault's time is up, or its client dials a member that
+// is back.
+std::optional<Nanos> next_help(Interpreter& on) {
+  const sim::World& world = on.world();
+  if (!on.conditions().endings().empty()) return on.conditions().endings().last();
+  const client::Client& client = *sim::find_client(world, on.last_request().answered().client);
+  return client.promising_dial(*on.last_request().call(world), world.now());
+}
+
+// A request ends at its deadline at the latest. One that has none is awaited until nothing is left that could help it,
+// and then for long enough to outlast an election, a member's timeouts and a ping's.
+Result<RunStop> advance_to_answer(Interpreter& on) {
+  constexpr Nanos kGrace = seconds(30);
+  const stop_when::Answered goal = on.last_request().answered();
+  const client::Call* call = on.last_request().call(on.world());
+  if (call == nullptr || !call->plan.waits_forever) return on.advance(goal, std::nullopt);
+  Nanos until = on.world().now() + kGrace.value();
+  while (true) {
+    const std::optional<Nanos> help = next_help(on);
+    if (help) until = std::max(until, *help + kGrace.value());
+    const auto stop = on.advance(goal, until);
+    if (!stop || *stop != RunStop::TimeUp) return stop;
+    const std::optional<Nanos> later = next_help(on);
+    if (!later || *later + kGrace.value() <= until) return stop;
+  }
+}
+
 }  // namespace
 
 Result<void> Interpreter::begin(const PlainCommand& command) {
@@ -45,6 +75,19 @@ Result<void> Interpreter::begin(const PlainCommand& command) {
   return command.arguments.is_on("--background") ? Result<void>() : await_client(submit->command);
 }
 
+Result<void> Interpreter::await_answer() {
+  const auto stop = advance_to_answer(*this);
+  if (!stop) return fail(stop.error());
+  if (*stop == RunStop::Budget) return out_of_budget("no answer");
+  if (*stop == RunStop::Reached || *stop == RunStop::Break) return {};
+  const client::Call* call = last_request().call(world());
+  if (call == nullptr || !call->plan.waits_forever) return {};
+  note(text("c{} is still waiting, because this command has no deadline",
+            last_request().answered().client));
+  outcome().exit_status = kStillRunning;
+  return {};
+}
+
 // Runs until the point at which a real client command would return.
 Result<void> Interpreter::await_client(const client::ClientCommand& command) {
   const auto until = [&](const RunGoal& goal, std::int64_t timeout_seconds,
@@ -57,12 +100,7 @@ Result<void> Interpreter::await_client(const client::ClientCommand& command) {
     return stop ? Result<void>() : fail(stop.error());
   };
   return visit(
-      Overloaded{[&](const client::BeginCall&) -> Result<void> {
-                   const auto stop = advance(last_request().answered(), std::nullopt);
-                   if (!stop) return fail(stop.error());
-                   if (*stop == RunStop::Budget) return out_of_budget("no answer");
-                   return {};
-                 },
+      Overloaded{[&](const client::BeginCall&) { return await_answer(); },
                  [&](const client::BeginWatch& one) {
                    return until(stop_when::WatchDecided{.name = one.name}, 5,
                                 one.name + " has not been created");

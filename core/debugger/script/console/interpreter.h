@@ -91,6 +91,7 @@ class Interpreter : public RunStepper, public LabMode {
 
   // -- interpret_client.cc
   Result<void> await_client(const client::ClientCommand& command);
+  Result<void> await_answer();
 
   ScenarioSource scenario_source_;
   mutable std::shared_ptr<LineSession> lines_;

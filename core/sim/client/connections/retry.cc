@@ -46,13 +46,19 @@ bool is_unavailable(const Error& error) {
   return grpc_code(error.code) == kGrpcUnavailable;
 }
 
+bool has_attempts_left(const ClientContext& context, const Call& call) {
+  if (server::clients_log_in_without_limit(context.settings().model()))
+    return call.attempts < kMaxAttempts;
+  return call.attempts + call.auth.rejections.size() < kMaxAttempts;
+}
+
 bool is_safe_to_retry(const ClientContext& context, const Call& call, const Setback& setback,
                       std::size_t endpoints) {
   // gRPC deals with this case by itself, and clientv3 never hears of it.
   /// True if the request never reached a member.
   if (setback.kind == Setback::Kind::Refused) return true;
   /// Go on only if the call has attempts left.
-  if (call.attempts >= kMaxAttempts) return false;
+  if (!has_attempts_left(context, call)) return false;
 
   if (setback.error) {
     const Error& error = *setback.error;

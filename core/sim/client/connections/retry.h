@@ -36,6 +36,8 @@ inline constexpr std::uint32_t kMaxAttempts = 100;
 
 bool is_repeatable(const rpc::Request& request);
 bool is_unavailable(const Error& error);
+// A request that is sent again after a new login uses up an attempt too.
+bool has_attempts_left(const ClientContext& context, const Call& call);
 // Whether the call's pending request may be sent again. `endpoints` is the number of members that it may go to.
 bool is_safe_to_retry(const ClientContext& context, const Call& call, const Setback& setback,
                       std::size_t endpoints);

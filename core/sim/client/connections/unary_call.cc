@@ -61,6 +61,11 @@ void on_login_response(ClientContext& context, std::uint64_t number, const CallA
   finish(context, number, {.call = number, .error = {}, .response = answer.response});
 }
 
+bool may_log_in_again(const ClientContext& context, const Call& call) {
+  if (server::clients_log_in_without_limit(context.settings().model())) return true;
+  return has_attempts_left(context, call);
+}
+
 void log_in_again(ClientContext& context, std::uint64_t number, const Setback& rejection) {
   Call& call = context.call(number);
   if (!call.auth.token.empty()) {
@@ -163,7 +168,8 @@ void on_call_answer(ClientContext& context, std::uint32_t from, const CallAnswer
 
   const Setback setback{Setback::Kind::ErrorResponse, from, answer.error};
   /// True if the member has rejected the call's auth token.
-  if (!call->auth.is_pending && wants_new_token(*call, *answer.error))
+  if (!call->auth.is_pending && wants_new_token(*call, *answer.error) &&
+      may_log_in_again(context, *call))
     return log_in_again(context, answer.call, setback);
   attempt_failed(context, answer.call, setback);
 }

@@ -41,20 +41,27 @@ bool makes_client_first(const Call& call) {
          is_request_of<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(call);
 }
 
-// The console has to return, so a command without a timeout gets as long as it takes to notice a dead connection.
-void choose_deadline(Call& call) {
+// The simple client has no connection that retransmits or breaks, so only a deadline ends a request that was lost.
+bool can_wait_forever(ClientKind kind, const server::Settings& settings) {
+  if (server::clients_invent_deadlines(settings.model())) return false;
+  return kind == ClientKind::ClientV3;
+}
+
+void choose_deadline(Call& call, ClientKind kind, const server::Settings& settings) {
   CallPlan& plan = call.plan;
   if (!plan.has_chosen_timeout) plan.timeout = {};
   // A client that keeps its token is a program, and has a timeout for each of its calls.
   if (call.login.keeps_token) return;
-  if (has_no_timeout(call)) {
-    plan.timeout = std::max(plan.timeout, kSilenceLimit);
-  } else {
+  if (!has_no_timeout(call)) {
     plan.timeout_covers_login = !call.login.name.empty() && !makes_client_first(call);
+  } else if (can_wait_forever(kind, settings)) {
+    plan.waits_forever = true;
+  } else {
+    plan.timeout = std::max(plan.timeout, kSilenceLimit);
   }
 }
 
-Call call_for(const BeginCall& command, const server::Settings& settings) {
+Call call_for(const BeginCall& command, ClientKind kind, const server::Settings& settings) {
   Call call;
   call.line = command.line;
   call.request = command.request;
@@ -68,23 +75,24 @@ Call call_for(const BeginCall& command, const server::Settings& settings) {
   call.plan = command.plan;
   call.plan.is_stream =
       call.style.as_etcdctl && is_request_of<rpc::LeaseKeepAliveRequest, rpc::LeaseRequest>(call);
-  if (!server::clients_approximate_etcdctl(settings.model())) choose_deadline(call);
+  if (!server::clients_approximate_etcdctl(settings.model())) choose_deadline(call, kind, settings);
   return call;
 }
 
 }  // namespace
 
 void Client::begin(ClientContext& context, const BeginCall& command) {
-  Call call = call_for(command, context.settings());
+  Call call = call_for(command, context.client.kind, context.settings());
   call.auth.token = kept_token(context, command.login);
   plan_first_request(call);
   call.auth.is_first = call.auth.is_pending && !call.login.keeps_token;
   context.library.open_call(context, std::move(call));
 }
 
-Nanos timeout_of(const BeginCall& command, const server::Settings& settings) {
-  const Nanos own = call_for(command, settings).plan.timeout;
-  return own != Nanos(0) ? own : settings.calls.client_timeout;
+std::optional<Nanos> timeout_of(const BeginCall& command, const server::Settings& settings) {
+  const CallPlan plan = call_for(command, ClientKind::ClientV3, settings).plan;
+  if (plan.waits_forever) return std::nullopt;
+  return plan.timeout != Nanos(0) ? plan.timeout : settings.calls.client_timeout;
 }
 
 // A plain command that reports on each endpoint names one that is down at once. etcdctl would wait for its deadline.

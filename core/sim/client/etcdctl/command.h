@@ -4,9 +4,6 @@
 // chooses the options when the command begins, and decides afterward whether the command is over. The layer below
 // calls the functions here, and reads the options in Call::plan.
 //
-//   differs: etcdctl sets no deadline for `txn`, `user`, `role`, `lease list`, `lease timetolive`,
-//            `lease keep-alive --once` and `snapshot save`, and can wait forever. The console must return, so it ends
-//            them after 16 seconds, or after a longer --command-timeout, with "context deadline exceeded".
 //   differs: a member ends a call at the client's own deadline, so timing decides whether etcdctl prints the member's
 //            error or its own "context deadline exceeded". Orrery's prints its own, except "no leader" for
 //            `member promote`.
@@ -15,6 +12,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "sim/client/commands.h"
 #include "sim/client/context.h"
@@ -23,8 +21,8 @@ namespace orrery::client {
 
 // ---- The options of a call
 
-// The time that the command has for its request.
-Nanos timeout_of(const BeginCall& command, const server::Settings& settings);
+// The time that the command has for its request. Absent if it has no deadline.
+std::optional<Nanos> timeout_of(const BeginCall& command, const server::Settings& settings);
 // gRPC's WaitForReady: whether a call waits for a member that is down, and is retried.
 bool waits_for_ready(const Call& call);
 // Whether a failed login is only one endpoint's result, and the command goes on to the next.

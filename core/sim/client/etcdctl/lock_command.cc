@@ -18,9 +18,9 @@ rpc::RangeResponse own_key(const LockHold& work, const rpc::ResponseHeader& head
   return out;
 }
 
-// The only command that a simulated lock can run is `echo WORDS`, also inside `sh -c "..."`. $ETCD_LOCK_KEY and
-// $ETCD_LOCK_REV are the lock's key and revision.
-std::string output_of_command(const LockHold& work) {
+// The only command that a simulated lock can run is `echo WORDS`, also inside `sh -c "..."`. $ETCD_LOCK_KEY is the
+// holder's key, and $ETCD_LOCK_REV is `revision`.
+std::string output_of_command(const LockHold& work, std::int64_t revision) {
   std::string output = work.command;
   const std::size_t echo = output.find("echo");
   if (echo == std::string::npos) return output + ": a world knows no such program, only echo";
@@ -32,8 +32,15 @@ std::string output_of_command(const LockHold& work) {
     if (at != std::string::npos) output.replace(at, name.size(), with);
   };
   replace("$ETCD_LOCK_KEY", std::string(work.key.view()));
-  replace("$ETCD_LOCK_REV", std::to_string(work.revision));
+  replace("$ETCD_LOCK_REV", std::to_string(revision));
   return output;
+}
+
+// The store's revision when the holder learned that its turn had come. After a wait, its key is older than that.
+std::int64_t lock_revision(ProgramApi& api, const LockHold& work,
+                           const rpc::ResponseHeader& header) {
+  if (server::locks_report_create_revision(api.step().settings().model())) return work.revision;
+  return header.revision;
 }
 
 }  // namespace
@@ -47,7 +54,8 @@ bool watches_session_in_queue(const Program& program) {
 }
 
 void print_acquired(ProgramApi& api, const LockHold& work, const rpc::ResponseHeader& header) {
-  if (!work.command.empty()) return api.say(output_of_command(work));
+  if (!work.command.empty())
+    return api.say(output_of_command(work, lock_revision(api, work, header)));
   api.say(std::string(work.key.view()), own_key(work, header));
   api.say(std::string(work.value.view()));
 }

@@ -291,6 +291,18 @@ constexpr auto kDescribedBugs = std::to_array<DescribedBug>({
       "leases that clients had renewed with the new leader were revoked.",
       "lease expired, keep-alive, failed to revoke lease"},
      "we know of no report"},
+    {Bug::RemovedLeaderAnswersReads,
+     {"B40-removed-leader-reads", "A removed leader serves a stale read",
+      "The leader of two members was removed from the cluster. Just before it exited, a "
+      "linearizable read "
+      "from it missed a write that the other member had acknowledged.",
+      "member remove, ReadIndex, singleton, single voter, linearizability"}},
+    {Bug::AlarmDropsAuthChecks,
+     {"B41-alarm-without-auth", "An alarm switches authorization off",
+      "A cluster with authentication ran out of space. A user without any role could then delete "
+      "keys, "
+      "except on a member that had restarted.",
+      "NOSPACE, CORRUPT, permission denied, RBAC, data inconsistency, database space exceeded"}},
 });
 
 constexpr auto kDescribedReports = std::to_array<BugDescription>({

@@ -127,6 +127,8 @@ std::string Planner::watch_name_in(const client::ClientCommand& command) {
 
 Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_id,
                            bool is_background) {
+  // A command without a deadline must not keep a run on real etcd from ending.
+  constexpr Nanos kLongestCall = seconds(120);
   if (kind_of(command_->body) != MirrorKind::Call || rpc::method_of(begin.request) == nullptr) {
     return unmapped("this request is not supported");
   }
@@ -147,16 +149,23 @@ Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_
   plan_.model[label] = {net::kNoAnswerLine};
   last_label_ = label;
   const client::Client* known = sim::find_client(world(), client_id);
-  pending_.push_back({plan_.steps.size(), client_id, known == nullptr ? 1 : known->next_call()});
+  const PendingCall pending{plan_.steps.size(), client_id,
+                            known == nullptr ? 1 : known->next_call()};
+  pending_.push_back(pending);
   emit(real::SendRequest{
       .label = label,
       .client = client_id,
       .command = begin,
       .members = begin.each ? begin.endpoints : std::vector{std::max(begin.via, 1U)},
       .is_background = is_background,
-      .timeout = client::timeout_of(begin, world().config().settings),
+      .timeout = client::timeout_of(begin, world().config().settings).value_or(kLongestCall),
       .route = route_of(begin, client_id)});
-  return play();
+  const auto played = play();
+  // The console has gone on without the answer, and so does the real run.
+  const client::Client* caller = sim::find_client(world(), client_id);
+  if (played && caller != nullptr && caller->open_calls().contains(pending.number))
+    get<real::SendRequest>(plan_.steps[pending.step].what).is_background = true;
+  return played;
 }
 
 net::Lines Planner::lines_of(const client::Call& done) const {

@@ -396,7 +396,8 @@ constexpr std::array kJoinFlags = with_member_flags(std::array<FlagRow, 0>{});
 constexpr std::array kCutFlags{
     FlagRow{"silent", '\0', "", "",
             "drop the packets but keep the connections open, so that TCP delivers the messages "
-            "when the link heals. Only etcd 3.4 closes a peer's connection, after 5 s of silence",
+            "when the link heals. etcd 3.4, 3.5.37, 3.6.18 and 3.7.5 close a peer's connection "
+            "after 5 s of silence",
             "", "", -1},
 };
 

@@ -22,6 +22,7 @@ void ScenarioGenerator::bring_members_back() {
 void ScenarioGenerator::take_away(std::uint32_t member) {
   bring_members_back();
   if (member == 0) return;
+  if (has(FuzzArea::Members) && wide_chance(60)) retire(member);
   if (has(SwarmFeature::Cuts) && (!has(SwarmFeature::Crashes) || chance(70))) {
     isolate(member);
     // Without ticks, a leader does not notice that it has lost its majority, and a candidate stays in its term.
@@ -71,6 +72,8 @@ std::uint32_t ScenarioGenerator::await_election() {
         command(text("hold n{}->n{} MsgApp", elected, no));
     }
     chance(60) ? static_cast<void>(call("get a" + at(elected) + admin())) : write_then_read();
+  } else if (wide_chance(40)) {
+    write_then_read();
   } else if (roll < 5) {
     wait({Commit, elected}, millis(250));
   } else if (roll < 8) {

@@ -176,7 +176,15 @@ void ScenarioGenerator::restart_all() {
 
 // -- links, lanes and clocks
 
+// The member can talk but not hear, or the other way around.
+void ScenarioGenerator::isolate_one_way(std::uint32_t member) {
+  const bool is_deaf = chance(50);
+  for (const std::uint32_t no : running(member))
+    command("cut " + (is_deaf ? link_text(no, member) : link_text(member, no)));
+}
+
 void ScenarioGenerator::isolate(std::uint32_t member) {
+  if (wide_chance(35)) return isolate_one_way(member);
   const bool has_company = running().size() > 3 && chance(50);
   command(text("partition n{}", member) + (has_company ? text(" n{}", any_member(member)) : ""));
 }

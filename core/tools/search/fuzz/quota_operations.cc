@@ -15,12 +15,14 @@ bool has_alarm(const sim::World& world) {
 
 }  // namespace
 
-// An alarm refuses most writes, so such a scenario finds little else. It gets few seeds of a general search, and none
-// of a search for a given bug or rule, which could mistake etcd 3.4's refused-put-is-replayed for its target.
+// An alarm refuses most writes, so such a scenario finds little else. It gets few seeds of a search. On etcd 3.4,
+// a search for a given bug or rule has none, because it could mistake refused-put-is-replayed for its target.
 bool ScenarioGenerator::may_fill_quota() const {
   if (!has(SwarmFeature::Alarms)) return false;
   if (options_.only && *options_.only != SwarmFeatures::all()) return true;
-  return options_.bugs.empty() && options_.without.empty() && seed_ % kSeedsPerQuotaSeed == 0;
+  if (seed_ % kSeedsPerQuotaSeed != 0) return false;
+  if (options_.bugs.empty() && options_.without.empty()) return true;
+  return config_of(options_, seed_)->version != server::Version::V3_4;
 }
 
 void ScenarioGenerator::raise_alarm() {
@@ -56,6 +58,9 @@ void ScenarioGenerator::run_out_of_space() {
   for (std::uint64_t round = 1 + pick(2); round > 0; --round) {
     play_moves(2);
     raise_alarm();
+    // What an alarm has changed in a member's memory must survive its restart.
+    if (has(SwarmFeature::Crashes) && wide_chance(60)) reboot_target();
+    if (has(FuzzArea::Auth) && wide_chance(70)) burst();
     if (chance(80)) free_space();
     play_moves(2);
     if (chance(60)) write();

@@ -253,9 +253,15 @@ void ScenarioGenerator::choose_features() {
   add_outside_elections(Favours);
   features_.keep_only(options_.only.value_or(SwarmFeatures::all()));
   if (!may_fill_quota() || chance(25)) features_.drop(Alarms);
+  // Alarms and permissions are the two things that can keep an entry from the store.
+  if (has(Alarms) && features_.has_any(kAuthFeatures) && wide_chance(50))
+    areas_ |= 1U << static_cast<unsigned>(FuzzArea::Auth);
 }
 
 std::uint32_t ScenarioGenerator::choose_size() {
+  // With an even number, half of the voters are no majority, and one removal changes the majority's size.
+  if (!has_only(FuzzArea::Any) && wide_chance(has(FuzzArea::Members) ? 35 : 10))
+    return one_of<std::uint32_t>({2, 2, 4});
   if (has(FuzzArea::Members)) return one_of<std::uint32_t>({1, 2, 3, 3, 3, 3, 4, 5});
   if (has(FuzzArea::Elections) || has(FuzzArea::Reads)) return chance(80) ? 3 : 5;
   return has(FuzzArea::Snapshots) || chance(55) ? 3 : 1;
@@ -278,11 +284,19 @@ void ScenarioGenerator::choose_settings(sim::WorldConfig& config) {
     settings.raft.pre_vote = config.version == server::Version::V3_4;
   if (has(FuzzArea::Members) && chance(70)) settings.members.strict_reconfig = false;
   if (has(SwarmFeature::Alarms)) settings.store.quota_bytes = 60'000;
+  if (config.members > 1 && wide_chance(50)) choose_timeouts(settings.raft);
   // Checkpoints are five minutes apart. Rare heartbeats make the time pass in fewer steps.
   if (has_only(FuzzArea::Leases) && config.members > 1 && chance(7) && attempt_ > 0) {
     settings.leases.checkpoints = true;
     settings.raft.tick = millis(500);
   }
+}
+
+// etcd's other waits are fixed, such as the half second before a read is retried or the second for which a removed
+// member lives on. A short election timeout fits a whole election into them.
+void ScenarioGenerator::choose_timeouts(server::RaftSettings& raft) {
+  raft.tick = one_of({millis(100), millis(100), millis(50), millis(30)});
+  raft.election_ticks = one_of({5, 5, 7, 10});
 }
 
 // -- the scenario

@@ -3,6 +3,7 @@
 // related events and a cluster under every fault at once makes little progress. It consists of moves of a few lines
 // each. Faults interrupt what a move has started, at a moment chosen by looking ahead (wait_condition.h). The ending
 // repairs everything and then exposes latent damage: the victim restarts or leads, and clients write and read.
+// Every third seed is wide: it also varies the timeouts, cuts links in one direction, and removes any voter.
 // The generator does not know which bugs or rules are switched on.
 //   from: Groce, Zhang, Eide, Chen, Regehr: Swarm Testing
 //   in: scenario_generator.cc (plan and ending), fault_injection.cc, election_faults.cc,
@@ -68,6 +69,9 @@ class ScenarioGenerator {
   bool has(SwarmFeature feature) const { return features_.has(feature); }
   bool has(FuzzArea area) const { return (areas_ >> static_cast<unsigned>(area) & 1U) != 0; }
   bool has_only(FuzzArea area) const { return areas_ == (1U | 1U << static_cast<unsigned>(area)); }
+  bool is_wide() const { return seed_ % 3 == 0; }
+  // Never true, and draws nothing, unless the seed is wide.
+  bool wide_chance(std::uint64_t percent) { return is_wide() && chance(percent); }
   bool is_over() const { return run_.found() || player_.storms() != storms_; }
   std::uint32_t leader() const;
   Members running(std::uint32_t except = 0) const;
@@ -93,6 +97,7 @@ class ScenarioGenerator {
   void choose_features();
   std::uint32_t choose_size();
   void choose_settings(sim::WorldConfig& config);
+  void choose_timeouts(server::RaftSettings& raft);
   void begin();
   void prepare_areas();
   void choose_moves();
@@ -133,6 +138,7 @@ class ScenarioGenerator {
   void repair_one();
   void repair_all();
   void isolate(std::uint32_t member);
+  void isolate_one_way(std::uint32_t member);
 
   // -- election_faults.cc
   void bring_members_back();
@@ -189,7 +195,9 @@ class ScenarioGenerator {
   void force_new_cluster();
   void add_member();
   void rotate_members();
+  bool may_remove_voter() const;
   void remove_member();
+  void retire(std::uint32_t member);
   void replace_member();
   void join_added_members();
   void move_leader();

@@ -153,6 +153,8 @@ std::uint32_t ScenarioGenerator::free_address() const {
 
 // Often the leader applies the change late, or another member does not hear of it.
 void ScenarioGenerator::change_members() {
+  if (features_.has_any({SwarmFeature::Crashes, SwarmFeature::Cuts}) && wide_chance(25))
+    return depose_leader();
   const std::uint32_t old = leader();
   const std::uint64_t roll = pick(10);
   if (roll < 2 && has(SwarmFeature::Stalls) && command(text("hold n{} apply", old))) {
@@ -267,11 +269,23 @@ void ScenarioGenerator::rotate_members() {
   move_weights_.clear();
 }
 
-// One of two voters is never removed: if one crashes before both know of the change, no leader can be elected.
+// Removing one of two voters often ends a scenario: if it stops before both know of that, no leader can be elected.
 // from: etcd raft doc.go (Implementation notes)
+bool ScenarioGenerator::may_remove_voter() const {
+  const auto voters = std::ranges::count(listed_members(world()), false, &rpc::Member::is_learner);
+  return voters >= (is_wide() ? 2 : 3);
+}
+
+// An operator removes the member from the cluster, and may not wait for everyone to know before the next step.
+void ScenarioGenerator::retire(std::uint32_t member) {
+  if (!may_remove_voter()) return;
+  call(text("member remove $id(n{}){}", member, operator_flags()));
+  if (chance(50)) idle(millis(10));
+}
+
 void ScenarioGenerator::remove_member() {
+  if (!may_remove_voter()) return;
   const std::vector<rpc::Member> listed = listed_members(world());
-  if (std::ranges::count(listed, false, &rpc::Member::is_learner) < 3) return;
   const auto line = [&] {
     const std::uint32_t no = number_of_listed(listed[pick(listed.size())]);
     return text("member remove $id(n{}){}{}", no, at(leader()), admin());

@@ -88,15 +88,16 @@ Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView
   if (has_role(user.username, kRoot)) return {};
 
   const Permissions* permissions = cache_.find(user.username);
-  if (refuses_backward_range(rules_, permissions, type, key, range_end))
-    return fail(Errc::PermissionDenied);
-
   // Without this, anybody who can log in could read and write every key.
   const bool allowed = permissions != nullptr && permissions->allows(type, key, range_end);
   /// Go on only if the user's roles, taken together, permit this access.
   if (!by_rule(SafetyRule::CheckPermission, allowed)) {
     return fail(Errc::PermissionDenied);
   }
+
+  // etcd's search can miss the permission for a range that ends before it begins.
+  if (refuses_backward_range(rules_, permissions, type, key, range_end))
+    return fail(Errc::PermissionDenied);
   return {};
 }
 

@@ -23,10 +23,11 @@
 namespace orrery::server {
 
 Result<void> check_call(Context& context, HandlerLane& handler) {
-  if (!context.has_correction(Correction::ValidationPrecedesAuthentication))
-    return old_check_call(context, handler);
   if (const auto served = check_learner(context, handler); !served) return served;
-  if (const auto valid = validate_call(context, handler.request); !valid) return valid;
+  const auto valid = validate_call(context, handler.request);
+  if (!context.has_correction(Correction::ValidationPrecedesAuthentication) && !valid)
+    return old_refusal(context, handler, valid.error());
+  if (!valid) return valid;
   if (const auto identified = identify(context, handler); !identified) return identified;
   return may_call(context, handler.user, handler.request);
 }

@@ -4,11 +4,9 @@
 
 namespace orrery::server {
 
-Result<void> old_check_call(Context& context, HandlerLane& handler) {
-  if (const auto served = check_learner(context, handler); !served) return served;
+Result<void> old_refusal(Context& context, HandlerLane& handler, const Error& why_invalid) {
   if (const auto identified = identify(context, handler); !identified) return identified;
-  if (const auto valid = validate_call(context, handler.request); !valid) return valid;
-  return may_call(context, handler.user, handler.request);
+  return fail(why_invalid);
 }
 
 }  // namespace orrery::server

@@ -18,8 +18,8 @@ void back_off(Connection& connection, Nanos refused_at) {
   connection.dials_at = refused_at + connection.backoff.value();
 }
 
-// A script cuts only the way back in order to lose a response. So the request must get through, unless the process
-// would choose another member.
+// A real handshake needs both directions. If only the member's replies are cut, we let it complete all the same, so
+// that a user can watch a request take effect while its response is lost. A process with other endpoints tries those.
 bool completes_handshake(const Process& process, MemberReach reach) {
   return reach == MemberReach::Serving ||
          (reach == MemberReach::Mute && !process.avoids_silent_members);
@@ -83,7 +83,8 @@ std::uint32_t pick(const ClientContext& context, Process& process, const Route& 
     /// True if the connection to member `member` is ready.
     if (connection.state == ConnectionState::Ready) return member;
     if (connection.state == ConnectionState::Backoff) continue;
-    // It is still connecting. The request goes ahead if that is the only way to show why it gets no response.
+    // It is still connecting. A closed port or a stalled member gets the request now, so that the run has a message
+    // that shows what the call is waiting for (connection.h).
     if (connection.reach == MemberReach::Refusing) return member;
     if (!process.avoids_silent_members)
       return connection.reach == MemberReach::Stalled ? member : 0;
@@ -138,7 +139,7 @@ void discard_unsent(ClientContext& context, const Process& process, std::uint32_
 }
 
 // When the kernel or gRPC closes the connection, whichever gives up first.
-std::optional<Nanos> end_of_patience(const Connection& connection) {
+std::optional<Nanos> closing_time(const Connection& connection) {
   if (!connection.closes_at) return std::nullopt;
   return std::min(*connection.closes_at, user_timeout(connection).value_or(*connection.closes_at));
 }
@@ -266,7 +267,7 @@ void schedule_pings(ClientContext& context, std::uint64_t number) {
     }
     if (!connection.closes_at)
       connection.closes_at = last_sign_of_life(connection, context.now()) + kSilenceLimit.value();
-    const Nanos end = *end_of_patience(connection);
+    const Nanos end = *closing_time(connection);
     first = std::min(first.value_or(end), end);
   }
   context.set_timer({TimerId::Kind::Ping, number}, first);
@@ -276,7 +277,7 @@ std::vector<Setback> close_silent_connections(ClientContext& context, std::uint6
   Process& process = context.process(number);
   std::vector<Setback> closed;
   for (Connection& connection : process.connections) {
-    const std::optional<Nanos> end = end_of_patience(connection);
+    const std::optional<Nanos> end = closing_time(connection);
     if (!end || *end > context.now()) continue;
     const bool is_ping = end == connection.closes_at;
     closed.push_back({is_ping ? Setback::Kind::PingTimedOut : Setback::Kind::NotAcknowledged,

@@ -95,7 +95,8 @@ std::optional<Nanos> timeout_of(const BeginCall& command, const server::Settings
   return plan.timeout != Nanos(0) ? plan.timeout : settings.calls.client_timeout;
 }
 
-// A plain command that reports on each endpoint names one that is down at once. etcdctl would wait for its deadline.
+// Only `endpoint` and `defrag` can skip the wait, and only if they do not stand for etcdctl. They then report at once
+// that an endpoint is down, where etcdctl would wait for its deadline.
 bool waits_for_ready(const Call& call) {
   return !call.is_at_own_endpoint() || call.style.as_etcdctl || call.plan.has_chosen_timeout;
 }

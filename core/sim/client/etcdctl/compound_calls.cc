@@ -17,8 +17,8 @@ bool enables_auth(const rpc::Request& request) {
 // If `auth enable` fails for lack of the root role, creates the role, grants it to the user root and tries again.
 bool goes_on_enabling(Call& call, const CallAnswer& answer) {
   if (!call.auxiliary.empty()) {
-    const bool stands = answer.error && answer.error->code == Errc::RoleAlreadyExist;
-    if (answer.error && !stands) return false;
+    const bool role_exists = answer.error && answer.error->code == Errc::RoleAlreadyExist;
+    if (answer.error && !role_exists) return false;
     call.auxiliary.erase(call.auxiliary.begin());
     return true;
   }

@@ -34,7 +34,8 @@ void on_renewal(ProgramApi& api, const PendingInput& notice) {
   Program& program = api.program();
   auto* renewer = get_if<KeepAlive>(&program.work);
   const std::optional<Error>& error = notice.answer.error;
-  // clientv3 keeps such an error to itself until the lease's time is up. A script is spared the wait.
+  // clientv3 hides a lasting error, such as a denied permission, until the lease's TTL has passed. A keep-alive that
+  // does not stand for etcdctl reports it at once.
   if (renewer != nullptr && !program.style.as_etcdctl && error && !is_transient(*error))
     return api.fail_with(error->detail);
   const LeaseEvent event = on_keep_alive_response(api.context(), program.process, notice.call);
@@ -109,7 +110,7 @@ std::uint64_t start_program_process(ClientContext& context, std::uint64_t number
   program.hashes_all = context.hashes_all();
   Process process = process_for(context, program.via, program.endpoints);
   process.program = number;
-  // A lease is at stake, so these use every member that they know, and look after their connections.
+  // These programs lose their lease if they stay with a silent member, so they ping it and move on to another.
   if (holds_alternative<LockHold>(program.work) || holds_alternative<KeepAlive>(program.work))
     process.avoids_silent_members = process.pings = true;
   if (program.style.as_etcdctl) process.pings = true;
@@ -229,7 +230,7 @@ void dispatch_session_end(ProgramApi& api) {
         api.program().work);
 }
 
-// A bare candidate is a program of its own, even at the console's prompt.
+// A candidate that ignores its session's expiry models a direct call of clientv3's Campaign, and not `etcdctl elect`.
 bool follows_etcdctl(const Program& program) {
   const auto* hold = get_if<LockHold>(&program.work);
   return program.style.as_etcdctl && (hold == nullptr || !hold->ignores_expiry);
@@ -241,7 +242,8 @@ bool is_transient(const Error& error) {
          grpc_code(error.code) == kGrpcDeadlineExceeded;
 }
 
-// A transfer's commit may have succeeded, and the chaos monkey moves on.
+// Whether the program repeats a request that has failed. A transfer must not, because its commit may have succeeded.
+// The chaos monkey picks its next operation instead.
 bool asks_again(const Work& work) {
   const auto* listed = get_if<ListWatch>(&work);
   if (listed != nullptr && listed->faults.no_retry) return false;

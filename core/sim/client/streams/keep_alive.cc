@@ -110,7 +110,8 @@ void open_stream(ClientContext& context, std::uint64_t process) {
 }
 
 void lease_renewed(const ClientContext& context, KeepAliveStream& stream, std::int64_t ttl) {
-  // A real loop falls behind by a little with each tick, which makes up for a quick response.
+  // clientv3's loop sleeps between its ticks, so they run a little late. A renewal that falls due just after one of our
+  // exact ticks is therefore still sent at that tick.
   constexpr Nanos kDrift = millis(10);
   const Nanos third = context.now() + seconds(ttl).value() / 3;
   stream.sends_at = next_tick(stream.opened_at, kSendTick, third - kDrift.value());

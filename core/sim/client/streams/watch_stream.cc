@@ -116,7 +116,7 @@ void start_watch(ClientContext& context, std::uint64_t number) {
   watch.hashes_all = context.hashes_all();
   if (!context.client.processes.contains(watch.process)) {
     Process process = process_for(context, watch.fixed_via ? watch.via : 0, watch.endpoints);
-    // Requiring a leader is the mark of etcdctl's watches, and of other careful ones.
+    // etcdctl's watches both require a leader and send pings, so we assume that the one comes with the other.
     if (watch.needs_leader) process.pings = true;
     watch.process = start_process(context, std::move(process));
   }

@@ -22,7 +22,6 @@ DOCS = Path(__file__).resolve().parent
 CAPTION_HEIGHT = 56
 MAX_ANIMATION_BYTES = 2_000_000
 UNCHANGED = 255  # the transparent index of the animation's palette
-MAP_SIZES = {"put-timeout": "860x290", "19179-lost-delete": "1000x200", "11651-three-years": "860x400"}
 
 WORKSPACE = """
 cluster 5
@@ -76,20 +75,19 @@ def render_outcomes(gui: str, folder: Path) -> None:
     shutil.copy(folder / f"{test}-03.png", DOCS / "outcomes.png")
 
 def render_maps(gui: str) -> None:
-    """Draws the map of each script's last request, and renews the text that chapter 1 has below its map."""
-    for name, size in MAP_SIZES.items():
-        script = DOCS / "outcomes" / f"{name}.crank"
-        options = ["--scenario", str(script), "--panel", "outcomes", "--size", size]
-        subprocess.run([gui, "--render", str(script.with_suffix(".png")), *options], check=True)
-    console = [str(Path(gui).with_name("orrery")), "console", str(DOCS / "outcomes/put-timeout.crank")]
-    printed = subprocess.check_output(console, input="outcomes --faults crash\n", text=True)
-    # Without the source lines, which move with every edit.
-    rows = re.sub(r" \(.*[mu]s\):", ":", printed[printed.index("What could go wrong") :])
-    # The window's reader cannot show a PNG. With no empty line before the text, it shows the text alone.
-    opening = "put-timeout.png)\n```text\n"
-    chapter = DOCS / "book/01-put.md"
-    before, rest = chapter.read_text().split(opening)
-    chapter.write_text(before + opening + rows + rest[rest.index("```") :])
+    """Writes the map of each script's last request as text: beside the script, or into chapter 1."""
+    for script in sorted((DOCS / "outcomes").glob("*.crank")):
+        console = [str(Path(gui).with_name("orrery")), "console", str(script)]
+        printed = subprocess.check_output(console, input="outcomes --faults crash\n", text=True)
+        # Without the source lines, which move with every edit.
+        rows = re.sub(r" \(.*[mu]s\):", ":", printed[printed.index("What could go wrong") :])
+        if script.stem != "put-timeout":
+            script.with_suffix(".txt").write_text(rows)
+            continue
+        chapter = DOCS / "book/01-put.md"
+        before, title, rest = chapter.read_text().partition("What could go wrong with")
+        assert title, f"{chapter} has no map"
+        chapter.write_text(before + rows + rest[rest.index("```") :])
 
 def render_go_raft(gui: str, folder: Path) -> None:
     """Plants a deadlock in the bridge's fixture, which only elects leaders, and renders what the fuzzer finds."""

@@ -164,6 +164,27 @@ std::string variants_of(const CatalogEntry& entry) {
   return links.empty() ? "" : text("Variants of the script: {}.\n", joined(links, ", "));
 }
 
+// The map that docs/make_pictures.py has written for this bug, if any. Its rows become a list, which wraps on a phone.
+std::string crash_points_of(const CatalogEntry& entry) {
+  const auto map =
+      platform::read_file(text("{}/docs/outcomes/{}.txt", ORRERY_SOURCE_DIR, entry.name));
+  if (!map) return "";
+  const SourceLines lines = lines_in(*map);
+  std::string out = text("\n## Crash points\n\n{}\n\n", lines.front());
+  std::string summary;
+  for (std::size_t at = 1; at < lines.size(); ++at) {
+    const bool has_rows = at + 1 < lines.size() && lines[at + 1].starts_with(' ');
+    if (lines[at].starts_with(' ')) {
+      out += text("  - {}\n", lines[at].substr(2));
+    } else if (has_rows) {
+      out += text("- {}\n", lines[at]);
+    } else if (!lines[at].empty()) {
+      summary += text("{}\n", lines[at]);
+    }
+  }
+  return out + "\n" + summary;
+}
+
 // The issue's number, unless another bug has the same.
 std::string short_name(const CatalogEntry& entry) {
   const auto same = server::find_bugs(entry.issue);
@@ -218,14 +239,8 @@ Result<std::string> bug_page(const CatalogEntry& entry) {
   out +=
       text("![The run with the bug, beside the same run with the fix](../figures/bugs/{}.svg)\n\n",
            entry.name);
-  if (fs::exists(text("{}/docs/outcomes/{}.png", ORRERY_SOURCE_DIR, entry.name))) {
-    out += text(
-        "![The outcome of a crash at each moment, with the bug and with the fix]"
-        "(../outcomes/{}.png)\n\n",
-        entry.name);
-  }
-  out += text("## The cause\n\n{}\n{}{}{}\n## In etcd\n\n", row.sentence, lines, kBackgroundHeading,
-              background_of(entry));
+  out += text("## The cause\n\n{}\n{}{}{}{}\n## In etcd\n\n", row.sentence, lines,
+              kBackgroundHeading, background_of(entry), crash_points_of(entry));
   const std::string_view pending = pending_fix_of(row.bug);
   out += text("- **Issue:** {}. **Fix:** {}.\n", issue_link(row.issue),
               pending.empty() ? issue_link(row.fix) : text("none; {}", pending));

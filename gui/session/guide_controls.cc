@@ -34,6 +34,8 @@ std::string goal_state_of(const TaskState& task) {
   if (task.state == TaskState::State::Free)
     return "This task is not graded. Continue when you are ready.";
   if (task.state != TaskState::State::Done) {
+    if (task.closing.empty() && task.is_kept)
+      return "You have already completed this task, and keep its points.";
     if (!task.closing.empty() || !task.is_left) return task.closing;
     return "Not done yet: the task's goal is not met. Keep trying, or skip the task.";
   }

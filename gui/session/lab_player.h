@@ -50,8 +50,9 @@ class LabPlayer {
   Result<void> hand_in(const std::string& file);
   // Grades the record, which takes as long as replaying it.
   Result<course::Grade> grade_lab();
-  // Replays the recorded attempt at a part and goes to `step`, or to its end if that is 0.
-  bool look_back(std::size_t part, std::size_t step);
+  // Replays the recorded attempt at a part and goes to `step`, or to its end if that is 0. `position` chooses one of
+  // the part's attempts, from 1.
+  bool look_back(std::size_t part, std::size_t step, std::size_t position = 0);
 
   // -- Queries
   // See course::parts_worth_retrying(). It takes as long as grading.

@@ -71,16 +71,17 @@ void LabPlayer::take_grade(const course::Grade& grade) {
   lab().done = engine().done();
 }
 
-bool LabPlayer::look_back(std::size_t part, std::size_t step) {
+bool LabPlayer::look_back(std::size_t part, std::size_t step, std::size_t position) {
   if (host_.is_busy() || !is_open() || part >= engine().lab().parts().size()) return false;
   keep_record();
   host_.explainer().close();
   // A step number from a grade refers to the attempt that was graded, which need not be the latest.
   const bool is_graded = step > 0 && part < lesson().graded.size();
-  const course::Attempt attempt = engine()
-                                      .record()
-                                      .of_edition(engine().lab().edition())
-                                      .attempt(part, is_graded ? lesson().graded[part].attempt : 0);
+  const course::Attempt attempt =
+      engine()
+          .record()
+          .of_edition(engine().lab().edition())
+          .attempt(part, is_graded ? lesson().graded[part].attempt : position);
   const PlaceBefore before = host_.follower().place();
   host_.follower().leave_behind();
   host_.follower().note_replaced_run();

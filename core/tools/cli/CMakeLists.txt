@@ -6,6 +6,7 @@ orrery_library(cli
     left_runs.cc trust.cc bugs/bugs.cc bugs/rules.cc bugs/symptoms.cc course/faq_command.cc course/classroom.cc course/grade.cc course/grade_class.cc
     course/grade_code.cc course/lab.cc course/lab_tools.cc course/parallel_grading.cc course/raft_submission.cc course/submission_grader.cc
     course/class_outputs.cc course/grade_course.cc course/lab_list.cc course/own_record.cc course/terminal_lesson.cc course/lab_evidence.cc course/programming_task.cc
+    course/submission_file.cc
     files/check_history.cc files/export.cc files/join_recordings.cc files/open_data_dirs.cc files/share_as_html.cc fuzz/external_client_run.cc
     fuzz/fuzz.cc fuzz/fuzz_client.cc fuzz/merge_fuzz_reports.cc fuzz/fuzz_seed.cc fuzz/fuzz_script.cc
     fuzz/fuzz_premises.cc fuzz/go_raft_campaign.cc fuzz/coverage_report.cc fuzz/find_groups.cc fuzz/seed_batch.cc

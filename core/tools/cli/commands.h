@@ -38,6 +38,7 @@ struct LabOptions {
   std::size_t attempt = 0;              // attempt to show, from 1; 0 = the latest
   std::vector<std::string> added = {};  // records to add to the student's own
   std::string hand_in = {};  // a file for the work done so far; empty = the lab is played
+  std::string code = {};     // the source file or the program's folder that goes into it
 };
 
 // Runs a part of a lab interactively.

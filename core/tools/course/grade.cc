@@ -4,6 +4,7 @@
 #include <array>
 #include <deque>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include "base/strings/split.h"
@@ -201,9 +202,36 @@ bool starts_over(const script::Command& command) {
   return is_show_me(command) || is_command(command.body, {"again"});
 }
 
+// The score if the student stopped here. It has no facts and steps, because finding those takes another replay.
+PartGrade interim_grade(LabProgress& course, const RequiredConditions& conditions,
+                        const std::optional<Done>& done) {
+  PartGrade out{.name = {}, .max_points = conditions.open.size(), .lost = {}};
+  if (done) out.points = conditions.open.size();
+  for (const TaskCondition& one : conditions.all) {
+    if (done) break;
+    const bool counts = std::ranges::contains(conditions.open, one);
+    if (course.holds(one.expression)) {
+      out.points += counts ? 1 : 0;
+      continue;
+    }
+    if (!counts && out.points > 0) --out.points;
+    out.lost.push_back(
+        {text("At the attempt's best moment, this goal was not met: {}.", one.goal_text()), 0});
+  }
+  grade_limits(course, done, out);
+  weigh(out, course.parts()[course.part()].task.points);
+  return out;
+}
+
 struct ReplayedTask {
   PartGrade at_end;
-  PartGrade before_starting_over;  // the best score before an `again` or the first `show me`
+  // The best score after an earlier line, up to the first `show me`. A longer version of an attempt replaces the shorter
+  // one in the record, so it must not earn less.
+  PartGrade earlier;
+
+  void note(PartGrade so_far) {
+    if (so_far.points > earlier.points) earlier = std::move(so_far);
+  }
 };
 
 Result<ReplayedTask> replay_task(LabProgress& course,
@@ -220,8 +248,8 @@ Result<ReplayedTask> replay_task(LabProgress& course,
     if (alone && has_acted && starts_over(one) && course.keeps_earned_points()) {
       auto so_far = grade_task(course, from, conditions, done);
       if (!so_far) return fail(so_far.error());
-      if (so_far->points > out.before_starting_over.points)
-        out.before_starting_over = std::move(*so_far);
+      // It explains the lost points better than an interim grade does.
+      if (so_far->points >= out.earlier.points) out.earlier = std::move(*so_far);
     }
     has_acted =
         !starts_over(one) && (has_acted || !script::has_trait(one.body, script::Trait::Responds));
@@ -234,6 +262,9 @@ Result<ReplayedTask> replay_task(LabProgress& course,
       return out;
     }
     look_whether_done(course, &one == &commands.back(), done);
+    const bool may_have_points = has_acted && (done || conditions.open.size() > 1);
+    if (alone && may_have_points && course.keeps_earned_points() && !part.task.is<InvariantTask>())
+      out.note(interim_grade(course, conditions, done));
   }
   const std::string end = end_of(course.session().interpreter().timeline());
   auto at_end = grade_task(course, from, conditions, done);
@@ -267,8 +298,8 @@ Result<AttemptGrade> grade_lines(TaskStarts& starts, std::size_t part,
       if (own[i].is_answered) out.questions[i] = std::move(own[i]);
     }
   }
-  if (PartGrade& before = task->before_starting_over; before.points > out.task.points) {
-    // Its steps are on a branch that the attempt has left.
+  if (PartGrade& before = task->earlier; before.points > out.task.points) {
+    // Its steps may be on a branch that the attempt has left.
     for (LostPoint& one : before.lost) one.step = 0;
     out.task = std::move(before);
   }
@@ -333,22 +364,42 @@ Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Att
   return *best;
 }
 
-// Adds whatever an earlier attempt scored better than the later ones, and its answers if only first answers count.
-void add_earlier(AttemptGrade earlier, bool keeps_first_answers, AttemptGrade& best) {
+// Adds whatever an earlier attempt scored better than the later ones.
+void add_earlier(const AttemptGrade& earlier, AttemptGrade& best) {
   for (std::size_t i = 0; i < std::min(earlier.questions.size(), best.questions.size()); ++i) {
     QuestionGrade& now = best.questions[i];
-    QuestionGrade& then = earlier.questions[i];
+    const QuestionGrade& then = earlier.questions[i];
     // Between equal scores, prefer the one with an explanation.
     const bool says_more = then.points == now.points && now.lost.empty() && !then.lost.empty();
-    const bool is_better = then.points > now.points || says_more;
-    // Neither of two attempts with the same number came first.
-    const bool is_level = now.is_answered && now.attempt == then.attempt;
-    if (keeps_first_answers && is_level && !is_better) continue;
     Prediction first = then.prediction.answer.empty() ? now.prediction : then.prediction;
-    if (keeps_first_answers ? then.is_answered : is_better) now = std::move(then);
+    if (then.points > now.points || says_more) now = then;
     now.prediction = std::move(first);
   }
-  if (earlier.task.points > best.task.points) best.task = std::move(earlier.task);
+  if (earlier.task.points > best.task.points) best.task = earlier.task;
+}
+
+// The best of the answers whose writers knew of no earlier one. `grades` are those of the attempts.
+std::optional<QuestionGrade> best_first_answer(const std::vector<Attempt>& attempts,
+                                               const std::vector<AttemptGrade>& grades,
+                                               std::size_t question) {
+  const auto rank = [](const QuestionGrade& one) {
+    return std::tuple(one.points, one.prediction.is_right, !one.prediction.answer.empty(),
+                      !one.lost.empty());
+  };
+  std::optional<QuestionGrade> out;
+  const Attempt* earliest = nullptr;
+  bool has_rival = false;
+  for (std::size_t at = 0; at < attempts.size(); ++at) {
+    const std::vector<QuestionGrade>& answers = grades[at].questions;
+    if (question >= answers.size() || !answers[question].is_answered) continue;
+    if (earliest == nullptr) earliest = &attempts[at];
+    if (!is_first_answer(attempts[at], question, *earliest)) continue;
+    const QuestionGrade& one = answers[question];
+    has_rival = has_rival || (out && one.prediction.answer != out->prediction.answer);
+    if (!out || rank(one) > rank(*out)) out = one;
+  }
+  if (out) out->prediction.has_rival = has_rival;
+  return out;
 }
 
 std::string voided_answer(const QuestionGrade& question) {
@@ -379,17 +430,21 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
 Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record,
                                 AnswerCredit credit) {
   const std::vector<Attempt>& attempts = record.attempts;
-  const bool keeps_first_answers = courses.default_starts().lab().keeps_first_answers();
+  std::vector<AttemptGrade> grades(attempts.size());
   std::optional<AttemptGrade> best;
   for (std::size_t number = attempts.size(); number > 0; --number) {
     auto one = grade_attempt(courses, part, attempts[number - 1]);
     if (!one) return fail(one.error());
     if (credit == AnswerCredit::Any) one->credit_wrong_answers();
-    for (QuestionGrade& question : one->questions) question.attempt = attempts[number - 1].number;
     if (number < attempts.size()) one->task.attempt = number;
-    if (best) add_earlier(std::move(*one), keeps_first_answers, *best);
-    if (!best) best = std::move(*one);
+    if (best) add_earlier(*one, *best);
+    if (!best) best = *one;
+    grades[number - 1] = std::move(*one);
     if (best->is_perfect() && best->questions.empty()) break;
+  }
+  if (best && courses.default_starts().lab().keeps_first_answers()) {
+    for (std::size_t i = 0; i < best->questions.size(); ++i)
+      best->questions[i] = best_first_answer(attempts, grades, i).value_or(best->questions[i]);
   }
   if (best && lacks_show_me(record)) {
     refuse_edited("The record was edited: a `show me` was removed from it.", *best);

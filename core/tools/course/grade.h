@@ -6,10 +6,10 @@
 // values and the step that shows it. A line that never finishes is stopped after a step limit and is not marked
 // wrong.
 //
-// Across attempts, the best result of the task counts, so retrying costs nothing. Of the answers to a question, the
-// first counts, or the best in a lab without hints (LabProgress::keeps_first_answers). `points` rescales a score.
-// An attempt keeps what it had earned before an `again` or a `show me`, and earns nothing after `show me`. An attempt
-// that was edited by hand earns nothing.
+// Across attempts, the best result of the task counts, so retrying costs nothing. An answer counts only if its writer
+// knew of no earlier one, and of several such answers the best does. In a lab without hints, any answer counts
+// (LabProgress::keeps_first_answers). `points` rescales a score. An attempt keeps what it had earned after any of its
+// lines, and earns nothing after `show me`. An attempt that was edited by hand earns nothing.
 //   invariant: the same lab and record give the same grade, and grading has no effect on the host.
 #pragma once
 

@@ -10,9 +10,7 @@ bool is_part_done(const Part& part, const PartRecord& record) {
   if (!part.task.is<UncheckedTask>() || record.hints > 0) return false;
   // With nothing to check, a task needs one command, and a part without a task needs its answers.
   return std::ranges::any_of(record.attempts, [&](const Attempt& attempt) {
-    const auto answers = static_cast<std::size_t>(std::ranges::count_if(
-        attempt.commands,
-        [](const script::Command& one) { return is_command(one.body, {"answer"}); }));
+    const std::size_t answers = attempt.answers();
     const bool is_answered = answers > 0 && answers >= part.questions.points.size();
     return answers < attempt.commands.size() || (!part.task.is_stated && is_answered);
   });

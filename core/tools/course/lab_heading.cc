@@ -20,7 +20,20 @@ std::size_t han_ordinal(std::string_view label) {
 
 }  // namespace
 
-std::optional<LabHeading> lab_heading(std::string_view line, std::string_view marker) {
+std::string with_plain_spaces(std::string_view line) {
+  constexpr std::u32string_view kSpaces = U"\t\u00a0\u2007\u2009\u202f";
+  std::string out;
+  while (!line.empty()) {
+    const Rune rune = first_rune(line);
+    out += kSpaces.contains(static_cast<char32_t>(rune.code)) ? " " : line.substr(0, rune.length);
+    line.remove_prefix(rune.length);
+  }
+  return out;
+}
+
+std::optional<LabHeading> lab_heading(std::string_view written, std::string_view marker) {
+  const std::string plain = with_plain_spaces(written);
+  std::string_view line = plain;
   if (!line.starts_with(marker)) return std::nullopt;
   line.remove_prefix(marker.size());
   const std::size_t colon = std::min({line.find(':'), line.find("\uff1a"), line.size()});

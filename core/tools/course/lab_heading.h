@@ -14,7 +14,10 @@ struct LabHeading {
   std::string name;  // what follows the colon; empty if there is none
 };
 
+// Editors and French typography put no-break spaces where a heading needs plain ones.
+std::string with_plain_spaces(std::string_view line);
+
 // `marker` is "# " or "## ".
-std::optional<LabHeading> lab_heading(std::string_view line, std::string_view marker);
+std::optional<LabHeading> lab_heading(std::string_view written, std::string_view marker);
 
 }  // namespace orrery::course

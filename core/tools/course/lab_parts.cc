@@ -21,8 +21,9 @@ std::vector<Part> marked_parts(const script::Script& script) {
   std::size_t position = 0;
   for (const script::ScriptBlock& block : script.blocks) {
     for (const std::string& comment : block.comments) {
-      const auto heading =
-          comment.starts_with("# Part ") ? lab_heading(comment, "# ") : std::nullopt;
+      const auto heading = with_plain_spaces(comment).starts_with("# Part ")
+                               ? lab_heading(comment, "# ")
+                               : std::nullopt;
       if (heading && heading->number == out.size() + 1) out.emplace_back().lines.first = position;
     }
     position += block.commands.size();
@@ -190,8 +191,9 @@ std::string read_page(const std::string& folder, const Variation& variation,
   Part* part = nullptr;  // whose words these are
   for (const script::SourceLine& line :
        script::lines_of("", varied(script::utf8_text(*bytes), variation))) {
-    if (title.empty() && line.text.starts_with("# ")) title = line.text.substr(2);
-    if (!line.text.starts_with("## ")) {
+    const std::string plain = with_plain_spaces(line.text);
+    if (title.empty() && plain.starts_with("# ")) title = plain.substr(2);
+    if (!plain.starts_with("## ")) {
       if (part != nullptr) add_text(line.text, part->paragraphs);
       continue;
     }

@@ -19,6 +19,7 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "script/console/interpreter.h"
+#include "script/console/syntax/command_table.h"
 #include "script/console/syntax/parser.h"
 #include "script/runs/saved_run.h"
 
@@ -80,6 +81,20 @@ Result<StoredRecord> stored_in(const std::string& file) {
 
 bool Attempt::has_its_lines() const {
   return end.ends_with(" " + lines_digest(commands));
+}
+
+std::uint32_t Attempt::answers() const {
+  return static_cast<std::uint32_t>(std::ranges::count_if(
+      commands, [](const script::Command& one) { return is_command(one.body, {"answer"}); }));
+}
+
+std::uint32_t most_answers(const std::vector<Attempt>& attempts, std::uint32_t edition,
+                           std::uint32_t below) {
+  std::uint32_t out = 0;
+  for (const Attempt& one : attempts) {
+    if (one.edition == edition && one.number < below) out = std::max(out, one.answers());
+  }
+  return out;
 }
 
 std::string end_of(const sim::Timeline& run) {
@@ -165,6 +180,10 @@ void LabRecord::add(const std::string& line) {
     current_.owner = student_;
     current_.release = release();
     current_.worlds = current_.worlds.value_or("");
+  }
+  if (is_command(command->body, {"answer"}) && current_.repeated_answers == current_.answers() &&
+      most_answers(part(part_).attempts, current_.edition) > current_.answers()) {
+    ++current_.repeated_answers;
   }
   current_.checksum = checksum_with(part_, current_, *command);
   current_.commands.push_back(std::move(*command));

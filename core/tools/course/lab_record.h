@@ -36,7 +36,10 @@ struct Attempt {
   // without knowledge of each other, such as on two computers.
   std::uint32_t number = 0;
   std::string owner = {};  // the student's ID; empty if none was given
+  // How many of its answers, from the first on, were given when its writer knew of an earlier answer to the question.
+  std::uint32_t repeated_answers = 0;
 
+  std::uint32_t answers() const;
   bool led_to(std::string_view there) const { return end.starts_with(there); }
   // Whether the lines match the digest in `end`.
   bool has_its_lines() const;
@@ -53,6 +56,10 @@ struct PartRecord {
 };
 
 using PartRecords = std::map<std::size_t, PartRecord>;  // by part, counted from 0
+
+// The most answers that an attempt in this edition has, among those with a number below `below`.
+std::uint32_t most_answers(const std::vector<Attempt>& attempts, std::uint32_t edition,
+                           std::uint32_t below = UINT32_MAX);
 
 // Identifies the run's last step and world, so that a replay can be verified.
 std::string end_of(const sim::Timeline& run);
@@ -91,6 +98,8 @@ class LabRecord {
   Result<void> copy_to(const std::string& file) const;
 
   const std::string& file() const { return file_; }
+  // The attempt that add() continues.
+  const Attempt& current() const { return current_; }
 
   // The student's ID, student number or email address. Empty if not given.
   const std::string& student() const { return student_; }

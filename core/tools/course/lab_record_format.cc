@@ -25,6 +25,7 @@ constexpr std::string_view kLab = "# Lab:";
 constexpr std::string_view kStudent = "# Student:";
 constexpr std::string_view kAttempt = "# Attempt:";
 constexpr std::string_view kOwner = "# Owner:";
+constexpr std::string_view kRepeated = "# Repeated:";
 constexpr std::string_view kReached = "# Reached";
 constexpr std::string_view kWorlds = "# Worlds:";
 constexpr std::string_view kRelease = "# Release:";
@@ -35,6 +36,14 @@ constexpr std::string_view kBefore = " before ";
 
 constexpr std::uint64_t kFormat = 4;  // the first format has no version number
 constexpr const char* kFormatName = "format";
+
+// The count is stored only if it is not the one that repeats_implied() gives.
+constexpr std::uint32_t kRepeatsNotStored = UINT32_MAX;
+
+// Unless the record says otherwise, an attempt's writer knew the attempts with lower numbers.
+std::uint32_t repeats_implied(const Attempt& one, const std::vector<Attempt>& all) {
+  return std::min(one.answers(), most_answers(all, one.edition, one.number));
+}
 
 // A multi-line command ends at a blank line.
 std::string command_lines(const std::vector<script::Command>& commands) {
@@ -75,8 +84,9 @@ std::optional<RecordFact> record_fact(std::string_view name) {
   if (part == std::string_view::npos) return std::nullopt;
   out.what = name.substr(what + 1);
   const auto named = count_from_one(name.substr(part + 1, what - part - 1));
-  const bool is_known = is_one_of(out.what, {"end", "lines", "tried", "hints", "reached", "worlds",
-                                             "release", "checksum", "edition", "number", "owner"});
+  const bool is_known =
+      is_one_of(out.what, {"end", "lines", "tried", "hints", "reached", "worlds", "release",
+                           "checksum", "edition", "number", "owner", "repeated"});
   if (!named || !is_known) return std::nullopt;
   out.part = *named - 1;
   out.lab = name.substr(0, part);
@@ -144,12 +154,13 @@ std::string text_field(const Json& value) {
 Result<void> take_fact(const RecordFact& fact, const Json& object, const std::string& name,
                        const std::string& file, PartRecord& part, Attempt& out) {
   const Json& value = *json_member(object, name);
-  if (is_one_of(fact.what, {"reached", "edition", "number", "tried", "hints"})) {
+  if (is_one_of(fact.what, {"reached", "edition", "number", "repeated", "tried", "hints"})) {
     const auto count = count_field(file, name, value);
     if (!count) return fail(count.error());
     if (fact.what == "reached") out.is_reached = *count != 0;
     if (fact.what == "edition") out.edition = std::max(*count, 1U);
     if (fact.what == "number") out.number = *count;
+    if (fact.what == "repeated") out.repeated_answers = *count;
     if (fact.what == "tried") part.tried = *count;
     if (fact.what == "hints") part.hints = *count;
   }
@@ -166,11 +177,15 @@ Result<void> take_fact(const RecordFact& fact, const Json& object, const std::st
 }
 
 // Before format 4, the attempts had no numbers and were listed in the order in which they were made.
-void number_by_position(std::vector<Attempt>& attempts) {
+void fill_in_history(std::vector<Attempt>& attempts) {
   std::map<std::uint32_t, std::uint32_t> highest;  // by edition
   for (Attempt& one : attempts) {
     if (one.number == 0) one.number = highest[one.edition] + 1;
     highest[one.edition] = std::max(highest[one.edition], one.number);
+  }
+  for (Attempt& one : attempts) {
+    if (one.repeated_answers == kRepeatsNotStored)
+      one.repeated_answers = repeats_implied(one, attempts);
   }
 }
 
@@ -209,8 +224,12 @@ Result<RecordText> read_json(const std::string& file, std::string_view input) {
       out.more[name] = json_text(value);
       continue;
     }
-    const auto taken = take_fact(*fact, object, name, file, out.labs[fact->lab][fact->part],
-                                 attempts[{fact->lab, fact->part}][fact->before]);
+    Attempt& attempt =
+        attempts[{fact->lab, fact->part}]
+            .try_emplace(fact->before, Attempt{.repeated_answers = kRepeatsNotStored})
+            .first->second;
+    const auto taken =
+        take_fact(*fact, object, name, file, out.labs[fact->lab][fact->part], attempt);
     if (!taken) return fail(taken.error());
   }
   for (const auto& [name, value] : object.items()) {
@@ -226,7 +245,7 @@ Result<RecordText> read_json(const std::string& file, std::string_view input) {
     for (auto& [_, one] : all) to.push_back(std::move(one));
     if (!latest.empty()) to.push_back(std::move(latest.mapped()));
     std::erase_if(to, [](const Attempt& one) { return one.commands.empty(); });
-    number_by_position(to);
+    fill_in_history(to);
   }
   return out;
 }
@@ -252,7 +271,7 @@ class ScriptReader {
     for (auto& [number, part] : parts_) {
       for (Attempt& one : part.attempts) carry_over_checksums(number, input, one);
       part.tried = static_cast<std::uint32_t>(part.attempts.size());
-      number_by_position(part.attempts);
+      fill_in_history(part.attempts);
     }
     return RecordText{.student = student_, .labs = {{lab_, std::move(parts_)}}};
   }
@@ -277,6 +296,11 @@ class ScriptReader {
     // Before format 4, this line began an attempt.
     if (const auto worlds = fact(kWorlds)) next_attempt().worlds = worlds;
     if (const auto owner = fact(kOwner)) attempt().owner = *owner;
+    if (const auto written = fact(kRepeated)) {
+      const auto count = count_in_record(text("{}: \"# Repeated\"", file), *written);
+      if (!count) return fail(count.error());
+      attempt().repeated_answers = *count;
+    }
     if (comment == kReached) attempt().is_reached = true;
     if (const auto release = fact(kRelease)) attempt().release = *release;
     if (const auto edition = fact(kEdition)) {
@@ -291,12 +315,14 @@ class ScriptReader {
 
   Attempt& attempt() {
     std::vector<Attempt>& all = parts_[part_ == 0 ? 0 : part_ - 1].attempts;
-    if (all.empty()) all.emplace_back();
+    if (all.empty()) all.push_back({.repeated_answers = kRepeatsNotStored});
     return all.back();
   }
 
   Attempt& next_attempt() {
-    if (!attempt().commands.empty()) parts_[part_ == 0 ? 0 : part_ - 1].attempts.emplace_back();
+    if (!attempt().commands.empty())
+      parts_[part_ == 0 ? 0 : part_ - 1].attempts.push_back(
+          {.repeated_answers = kRepeatsNotStored});
     return attempt();
   }
 
@@ -326,16 +352,20 @@ void add_attempt_members(const std::string& prefix, const std::vector<Attempt>& 
     if (!one.release.empty()) all[key("release")] = json_string(one.release);
     if (one.edition > 1) all[key("edition")] = std::to_string(one.edition);
     all[key("number")] = std::to_string(one.number);
+    if (one.repeated_answers != repeats_implied(one, attempts))
+      all[key("repeated")] = std::to_string(one.repeated_answers);
     if (!one.owner.empty()) all[key("owner")] = json_string(one.owner);
     if (!one.end.empty()) all[key("end")] = json_string(one.end);
     if (!one.checksum.empty()) all[key("checksum")] = json_string(one.checksum);
   }
 }
 
-std::string attempt_lines(std::size_t part, const Attempt& one) {
+std::string attempt_lines(std::size_t part, const Attempt& one, const std::vector<Attempt>& all) {
   std::string out = text("\n{}{}\n{} {}\n", kPart, part + 1, kAttempt, one.number);
   if (one.worlds) out += text("{} {}\n", kWorlds, on_one_line(*one.worlds));
   if (!one.owner.empty()) out += text("{} {}\n", kOwner, on_one_line(one.owner));
+  if (one.repeated_answers != repeats_implied(one, all))
+    out += text("{} {}\n", kRepeated, one.repeated_answers);
   if (one.is_reached) out += text("{}\n", kReached);
   if (!one.release.empty()) out += text("{} {}\n", kRelease, one.release);
   if (one.edition > 1) out += text("{} {}\n", kEdition, one.edition);
@@ -359,7 +389,7 @@ std::string to_script(const std::string& lab, const std::string& student,
   if (!student.empty()) out += text("{} {}\n", kStudent, on_one_line(student));
   for (const auto& [part, record] : parts) {
     for (const Attempt& one : record.attempts) {
-      out += attempt_lines(part, one);
+      out += attempt_lines(part, one, record.attempts);
     }
   }
   return out;

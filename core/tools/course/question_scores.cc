@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string_view>
+#include <utility>
 
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -138,23 +139,28 @@ std::vector<QuestionGrade> grade_answers(const std::vector<SeenQuestion>& questi
   return out;
 }
 
+bool is_first_answer(const Attempt& attempt, std::size_t question, const Attempt& earliest) {
+  return question >= attempt.repeated_answers || attempt.number == earliest.number;
+}
+
 std::optional<std::string> first_answer(const std::vector<script::Ask>& asks,
                                         const PartRecord& record) {
   std::vector<SeenQuestion> questions;
   questions.reserve(asks.size());
   for (const script::Ask& one : asks) questions.push_back({.ask = one, .as_written = {}});
   std::optional<std::string> out;
-  std::uint32_t number = 0;
-  const auto points = [&](const std::string& one) {
-    return grade_answer(asks.back(), &one).points;
+  const Attempt* earliest = nullptr;
+  // A student copy gives no points, but any answer may earn more than a skip.
+  const auto worth = [&](const std::string& one) {
+    return std::pair(grade_answer(asks.back(), &one).points, one != kNoAnswer);
   };
   for (const Attempt& attempt : record.attempts) {
-    if (out && attempt.number != number) break;
     const std::vector<std::string> answers = answers_in(attempt.commands);
     const std::string* answer = by_question(questions, answers).back();
-    if (answer == nullptr || (out && points(*answer) <= points(*out))) continue;
-    out = *answer;
-    number = attempt.number;
+    if (answer == nullptr) continue;
+    if (earliest == nullptr) earliest = &attempt;
+    if (!is_first_answer(attempt, asks.size() - 1, *earliest)) continue;
+    if (!out || worth(*answer) > worth(*out)) out = *answer;
   }
   return out;
 }

@@ -35,7 +35,6 @@ struct QuestionGrade {
   std::vector<LostPoint> lost = {};
   bool is_answered = false;    // or skipped, which also shows the answer
   Prediction prediction = {};  // its question is empty if the answer is not revealed
-  std::uint32_t attempt = 0;   // Attempt::number
   std::string voided = {};     // why the whole attempt earns nothing, if it does not
 };
 
@@ -44,8 +43,11 @@ std::vector<QuestionGrade> grade_answers(const std::vector<SeenQuestion>& questi
                                          const std::vector<script::Command>& commands,
                                          bool as_written);
 
-// The answer that the student first gave to the last of these questions of a part, or kNoAnswer if it was skipped.
-// Of first answers that were given without knowledge of each other, the best counts.
+// Whether the attempt's writer knew of no earlier answer to the question with this index. `earliest` is the first
+// attempt of the record that answers it.
+bool is_first_answer(const Attempt& attempt, std::size_t question, const Attempt& earliest);
+
+// The best of the student's first answers to the last of these questions of a part, or kNoAnswer if it was skipped.
 std::optional<std::string> first_answer(const std::vector<script::Ask>& asks,
                                         const PartRecord& record);
 

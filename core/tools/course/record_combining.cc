@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <compare>
+#include <cstdint>
 #include <iterator>
 #include <tuple>
 #include <utility>
@@ -25,8 +26,10 @@ auto lineage_of(const Attempt& one) {
   return std::tie(one.edition, one.number, one.worlds, one.release);
 }
 
+// Of two versions with the same lines, the one that may replace the other is the greater.
 auto details_of(const Attempt& one) {
-  return std::tie(one.is_reached, one.end, one.checksum, one.owner);
+  return std::tuple(one.is_reached, -std::int64_t{one.repeated_answers}, one.end, one.checksum,
+                    one.owner);
 }
 
 bool comes_before(const Attempt& one, const Attempt& other) {
@@ -42,6 +45,8 @@ bool comes_before(const Attempt& one, const Attempt& other) {
 bool continues(std::size_t part, const Attempt& later, const Attempt& earlier) {
   if (lineage_of(later) != lineage_of(earlier) || (earlier.is_reached && !later.is_reached))
     return false;
+  // On another computer, the same line may have been a first answer.
+  if (std::min(later.repeated_answers, earlier.answers()) > earlier.repeated_answers) return false;
   std::vector<std::string> lines = lines_of_attempt(later);
   lines.resize(earlier.commands.size());
   if (lines != lines_of_attempt(earlier)) return false;
@@ -60,13 +65,23 @@ std::uint32_t excess(std::uint32_t counted, std::size_t listed) {
   return counted > listed ? counted - static_cast<std::uint32_t>(listed) : 0;
 }
 
+template <class Visit>
+void for_each_attempt(RecordText& record, const Visit& visit) {
+  for (auto& [lab, parts] : record.labs) {
+    for (auto& [number, part] : parts) std::ranges::for_each(part.attempts, visit);
+  }
+}
+
 void give_to(const std::string& student, RecordText& record) {
   record.student = student;
-  for (auto& [lab, parts] : record.labs) {
-    for (auto& [number, part] : parts) {
-      for (Attempt& one : part.attempts) one.owner = student;
-    }
-  }
+  for_each_attempt(record, [&](Attempt& one) { one.owner = student; });
+}
+
+// A record that has lost its name still has those of its attempts.
+void name_after_attempts(RecordText& record) {
+  for_each_attempt(record, [&](const Attempt& one) {
+    if (record.student.empty()) record.student = one.owner;
+  });
 }
 
 }  // namespace
@@ -112,14 +127,23 @@ Result<RecordText> combine(RecordText one, RecordText other) {
 
 Result<RecordText> combine_stored(const std::vector<StoredRecord>& records,
                                   const std::string& student) {
+  std::vector<std::pair<const StoredRecord*, RecordText>> all;
   RecordText out{.student = student};
   for (const StoredRecord& one : records) {
     if (one.bytes.empty()) continue;
     auto read = read_record(one.name, one.bytes);
     if (!read) return read;
-    if (!student.empty()) give_to(student, *read);
-    auto both = combine(std::move(out), std::move(*read));
-    if (!both) return fail(both.error().code, text("{}: {}", one.name, both.error().detail));
+    name_after_attempts(*read);
+    const bool is_first_name = out.student.empty() || read->student < out.student;
+    if (student.empty() && one.is_own && !read->student.empty() && is_first_name)
+      out.student = read->student;
+    all.emplace_back(&one, std::move(*read));
+  }
+  const std::string owner = out.student;
+  for (auto& [stored, read] : all) {
+    if (!owner.empty() && (stored->is_own || read.student.empty())) give_to(owner, read);
+    auto both = combine(std::move(out), std::move(read));
+    if (!both) return fail(both.error().code, text("{}: {}", stored->name, both.error().detail));
     out = std::move(*both);
   }
   return out;

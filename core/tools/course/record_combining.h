@@ -3,6 +3,7 @@
 // An attempt is identified by its number, its variant of the lab and its lines. A version that continues another one
 // replaces it, and two versions that have diverged both stay.
 //   invariant: the result does not depend on the order of the records, or on how often each is given.
+//   invariant: no first answer and no line of an attempt is lost, so the result earns no less than either record.
 #pragma once
 
 #include <cstddef>
@@ -25,10 +26,12 @@ Result<RecordText> combine(RecordText one, RecordText other);
 struct StoredRecord {
   std::string name;  // for error messages
   std::string bytes;
+  bool is_own =
+      false;  // it comes from the student's own storage, whichever ID they had when it was written
 };
 
-// Reads and combines the records. With `student`, the caller vouches that all are that student's, whichever ID they
-// name. Errors: those of read_record() and combine().
+// Reads and combines the records of `student`, or else of the student whom they name. Errors: those of read_record(),
+// and InvalidArgument for another student's record.
 Result<RecordText> combine_stored(const std::vector<StoredRecord>& records,
                                   const std::string& student = {});
 

@@ -90,10 +90,13 @@ std::size_t place_in_course(const Lab& lab) {
 // "# Lab 3: Leader election" -> "Leader election", in any language.
 std::string topic_of(const Lab& lab) {
   const std::string page = script::utf8_text(platform::read_file(lab.text()).value_or(""));
-  for (const std::string_view line : lines_in(page)) {
+  for (const std::string_view written : lines_in(page)) {
+    const std::string line = with_plain_spaces(written);
     if (!line.starts_with("# ")) continue;
     const auto heading = lab_heading(line, "# ");
-    return heading && !heading->name.empty() ? heading->name : std::string(trimmed(line.substr(2)));
+    return heading && !heading->name.empty()
+               ? heading->name
+               : std::string(trimmed(std::string_view(line).substr(2)));
   }
   return lab.name;
 }

@@ -10,6 +10,7 @@
 #include "course/lab_completion.h"
 #include "course/question_scores.h"
 #include "course/record_combining.h"
+#include "course/record_integrity.h"
 #include "course/tracks.h"
 #include "course/withheld_points.h"
 #include "gui/browser/core/page_files.h"
@@ -122,7 +123,10 @@ Json controls_json(const gui::LabState& lab) {
 // What resume() needs in order to return to this step after a reload.
 Json place_json(PageSession& session) {
   const gui::OpenLesson& lesson = *session.lesson();
+  const course::Attempt& attempt = session.lesson()->engine.recorder().attempt();
   return {{"part", session.lab().part()},
+          {"attempt", attempt.number},
+          {"checksum", attempt.checksum},
           {"told", lesson.narration_lines.size()},
           {"asks", session.lab().question.has_value()},
           {"task", session.lab().task || session.lab().shows_way},
@@ -203,6 +207,24 @@ Json grade_json(PageSession& session) {
   return {{"points", grade->points()}, {"most", grade->max_points()}, {"parts", std::move(parts)}};
 }
 
+// The position of the attempt that the place was in, from 1. It may have grown since, and another tab may have added a
+// later one. 0 = the latest.
+std::size_t attempt_at(PageSession& session, const Json& place) {
+  const course::Lesson& lesson = session.lesson()->engine;
+  const std::size_t part = session.lab().part();
+  const course::PartRecord all = lesson.record().of_edition(lesson.lab().edition()).part(part);
+  for (std::size_t at = all.attempts.size(); at > 0; --at) {
+    const course::Attempt& one = all.attempts[at - 1];
+    if (one.number != place.value("attempt", 0U)) continue;
+    course::Attempt so_far{.worlds = one.worlds};
+    for (const script::Command& command : one.commands) {
+      so_far.checksum = course::checksum_with(part, so_far, command);
+      if (so_far.checksum == place.value("checksum", std::string())) return at;
+    }
+  }
+  return 0;
+}
+
 // Replays the part up to a place_json(). The record has the student's answers and commands.
 void resume(PageSession& session, const Json& place) {
   const gui::LabState& lab = session.lab();
@@ -220,7 +242,7 @@ void resume(PageSession& session, const Json& place) {
          session.lab_player().continue_lab()) {
   }
   if (at_task && (place.value("acted", false) || !lab.task))
-    session.lab_player().look_back(lab.part(), 0);
+    session.lab_player().look_back(lab.part(), 0, attempt_at(session, place));
   const Json step = place.value("step", Json());
   if (lab.task && step.is_number_unsigned()) session.scrub(step.get<std::size_t>());
 }
@@ -316,12 +338,23 @@ Json lab_answer(PageSession& session, const Json& question) {
 Json combined_records(const Json& question) {
   std::vector<course::StoredRecord> records;
   for (const Json& one : question.at("records"))
-    records.push_back({"the record", one.get<std::string>()});
+    records.push_back({.name = "the record", .bytes = one.get<std::string>(), .is_own = true});
+  if (question.contains("file"))
+    records.push_back({.name = "the file", .bytes = question.at("file").get<std::string>()});
   auto all = course::combine_stored(records, question.value("student", std::string()));
+  if (!all && all.error().code == Errc::InvalidArgument) return {{"refused", all.error().detail}};
   if (!all) return {{"error", all.error().detail}};
-  if (question.contains("lab"))
-    *all = course::only_lab(std::move(*all), question.at("lab").get<std::string>());
-  return {{"text", course::to_json(*all)}};
+  const auto name = question.value("lab", std::string());
+  if (!name.empty()) *all = course::only_lab(std::move(*all), name);
+  Json out{{"text", course::to_json(*all)}, {"student", all->student}, {"labs", Json::array()}};
+  for (const auto& [lab, parts] : all->labs) {
+    const auto is_begun = [](const auto& part) { return !part.second.attempts.empty(); };
+    if (std::ranges::any_of(parts, is_begun)) out["labs"].push_back(lab);
+  }
+  if (name.empty()) return out;
+  if (const auto lab = course::find_lab(name))
+    out["done"] = parts_done_json(*lab, Json::object({{lab->record_name(), out["text"]}}));
+  return out;
 }
 
 Json tracks_json(const Json& records) {

@@ -21,6 +21,19 @@ using namespace Qt::Literals::StringLiterals;
 
 constexpr int kSignWidth = 60;
 
+// The window has no editor, so a lab's code is in a file that only the student can name.
+QString where_record_was_saved(const OpenLab& lab, const QString& file) {
+  const bool has_program = lab.text.contains(u"orrery grade %1 -- "_s.arg(lab.number));
+  const QString code = has_program ? u"DIRECTORY"_s : files_to_write(q(lab.source)).value(0);
+  if (code.isEmpty()) return phrase("Your work was saved in %1. Submit that file.").arg(file);
+  const QString command =
+      u"orrery lab %1 --hand-in lab%1.zip --code %2"_s.arg(QString::number(lab.number), code);
+  return phrase(
+             "Your answers were saved in %1. To write the file to submit, with your code too, run: "
+             "%2")
+      .arg(file, command);
+}
+
 // Shows the fraction of the points earned.
 class PointsBar : public QWidget {
  public:
@@ -149,15 +162,14 @@ void ResultPage::lay_out() {
       new Button(theme_, Button::Kind::Plain, Icon::Copy, phrase("Save your record\u2026"), page_);
   hand_in->setToolTip(phrase("Writes the file to hand in, with all your work on this lab."));
   connect(hand_in, &QAbstractButton::clicked, this, [this] {
-    ask_where_to_save(
-        this,
-        {phrase("Save your record"), session_->lab().title + u".json"_s,
-         phrase("Lab records (*.json)")},
-        [this](const QString& file) {
-          const auto written = session_->lab_player().hand_in(file.toStdString());
-          note_->setText(written ? phrase("Your work was saved in %1. Submit that file.").arg(file)
-                                 : q(written.error().detail));
-        });
+    ask_where_to_save(this,
+                      {phrase("Save your record"), session_->lab().title + u".json"_s,
+                       phrase("Lab records (*.json)")},
+                      [this](const QString& file) {
+                        const auto written = session_->lab_player().hand_in(file.toStdString());
+                        note_->setText(written ? where_record_was_saved(session_->lab(), file)
+                                               : q(written.error().detail));
+                      });
   });
   add_all(foot, {again_, next_, hand_in, save_, back});
   column_->addLayout(foot);

@@ -25,7 +25,8 @@ const std::vector<HelpRow> kHelp{
      "snapshot monitor serve etcd"},
     {"play", "WHAT --part --save --json --quiet --strict --rewrite --trust --force"},
     {"lab",
-     "WHAT --part --save --record --hand-in --add --step --attempt --student --force check new "
+     "WHAT --part --save --record --hand-in --code --add --step --attempt --student --force check "
+     "new "
      "starter"},
     {"lab check", "LAB --all --variants --faults"},
     {"lab new", "NAME"},

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <fstream>
 #include <random>
 
 #include <gtest/gtest.h>
@@ -133,6 +134,53 @@ TEST_F(Combining, AnAnswerOnAnotherComputerCostsNothingButALaterOneEarnsNothing)
   EXPECT_EQ(grade_of(bytes("school.json")).points(), 0U);
 }
 
+TEST_F(Combining, AFirstAnswerCountsWhicheverNumberItsAttemptHas) {
+  for (const std::string ending : {".json", ".record"}) {
+    attempt("home" + ending, {"hint"});
+    attempt("home" + ending, {answer(true).c_str()});
+    attempt("school" + ending, {answer(false).c_str()});
+    ASSERT_TRUE(add_records(path("home" + ending), {path("school" + ending)}, ""));
+    const PartGrade part = grade_of(bytes("home" + ending)).parts[0];
+    EXPECT_EQ(part.points, 1U) << ending;
+    EXPECT_TRUE(part.predictions.at(0).has_rival) << ending;
+  }
+}
+
+// Adding a record lowers no points, and raises none above the best that a first answer or a task has earned.
+TEST_F(Combining, EarnsWhatTheBestOfTheRecordsEarns) {
+  const std::array<std::string, 3> lines{"hint", answer(false), answer(true)};
+  std::vector<std::string> records;
+  // Every way to make three attempts of one line each, as the digits of a number in base 3.
+  for (std::size_t way = 0; way < 27; ++way) {
+    const std::string name = text("{}.json", way);
+    for (const std::size_t digit : {1U, 3U, 9U}) attempt(name, {lines.at(way / digit % 3).c_str()});
+    records.push_back(bytes(name));
+  }
+  std::mt19937 random(1);
+  for (int round = 0; round < 60; ++round) {
+    const std::string& one = records[random() % records.size()];
+    const std::string& other = records[random() % records.size()];
+    EXPECT_EQ(grade_of(both(one, other)).points(),
+              std::max(grade_of(one).points(), grade_of(other).points()))
+        << one << other;
+  }
+}
+
+TEST_F(Combining, GoingOnWithAnAttemptLowersNoPoints) {
+  const std::string script = path("two-goals.crank");
+  std::ofstream(script)
+      << "quietly cluster 1\nquietly settle\ntask Write a and b.\nput a 1\nput b 1\n"
+         "goal n1.version(\"a\") > 0\ngoal n1.version(\"b\") > 0\n";
+  LabRecord record;
+  record.begin(0);
+  for (const char* line : {"put a 1", "del a"}) {
+    record.add(line);
+    const Grade earned = *grade(*LabProgress::open(script), record);
+    EXPECT_EQ(earned.points(), 1U) << line;
+    EXPECT_EQ(earned.parts[0].lost.size(), 1U) << line;
+  }
+}
+
 TEST_F(Combining, AnEditedCopyDoesNotReplaceTheAttempt) {
   attempt("own.record", {"put hello world"});
   const std::string intact = bytes("own.record");
@@ -152,9 +200,17 @@ TEST_F(Combining, AnotherStudentsRecordIsRefusedAndNothingIsWritten) {
   ASSERT_FALSE(refused);
   EXPECT_TRUE(refused.error().detail.ends_with(
       R"(this is the work of "ben", so it cannot be added to the record of "anna")"));
+  EXPECT_FALSE(add_records(path("anna"), {path("ben")}, "anna"));
+  EXPECT_FALSE(add_records(path("anna"), {path("ben")}, "ben"));
   EXPECT_FALSE(open("ben").copy_to(path("anna")));
   EXPECT_EQ(bytes("anna"), before);
   EXPECT_EQ(open("anna").other_owner("ben"), "anna");
+}
+
+TEST_F(Combining, AStudentsOwnRecordsTakeTheirNewId) {
+  const std::string old = R"({"student": "Anna", "first-watch 1 lines": "step"})";
+  EXPECT_EQ(combine_stored({{.name = "own", .bytes = old, .is_own = true}}, "7")->student, "7");
+  EXPECT_FALSE(combine_stored({{.name = "file", .bytes = old}}, "7"));
 }
 
 TEST_F(Combining, OldRecordsKeepTheirPoints) {

@@ -45,12 +45,19 @@ void add_lab_commands(ProgramCommands& all) {
   command->add_option(
       "--record", options.record,
       "Keep your work in this file, instead of orrery/course.json in your user data directory");
-  command->add_option("--hand-in", options.hand_in,
-                      "Write your work on the lab so far to this file, for your teacher, and exit");
+  CLI::Option* const hand_in = command->add_option(
+      "--hand-in", options.hand_in,
+      "Write your work on the lab so far to this file, for your teacher, and exit");
   command
-      ->add_option("--add", options.added,
-                   "Add the work in this record to your own, such as work from the web app or "
-                   "another computer. May be repeated")
+      ->add_option("--code", options.code,
+                   "Your source file or your program's directory, which goes into the *.zip file "
+                   "of --hand-in")
+      ->needs(hand_in);
+  command
+      ->add_option(
+          "--add", options.added,
+          "Add the work in this record or submission to your own, such as work from the web app or "
+          "another computer. May be repeated")
       ->allow_extra_args(false);
   command->add_option("--step", options.step,
                       "Replay your saved work on a lab part, up to this simulation step. Choose "

@@ -13,6 +13,7 @@
 #include "cli/course/grade_modes.h"
 #include "cli/course/programming_task.h"
 #include "cli/course/raft_submission.h"
+#include "cli/course/submission_file.h"
 #include "cli/course/submission_grader.h"
 #include "cli/json/json_output.h"
 #include "cli/print.h"
@@ -212,9 +213,12 @@ int grade(const GradeOptions& given) {
   if (options.files.size() == 1) {
     const std::string& path = options.files.front();
     if (is_hand_in(path)) return grade_program(options, *lab, path);
-    // The web app downloads a program as a zip file.
     const auto zip = path.ends_with(".zip") ? platform::unpack(path).value_or(nullptr) : nullptr;
-    if (zip && is_hand_in(zip->folder())) return grade_program(options, *lab, zip->folder());
+    // The options that open a failure concern the program alone.
+    const bool is_for_program = options.see > 0 || !options.save.empty();
+    if (zip && is_hand_in(zip->folder()) && (is_for_program || !has_record(zip->folder(), *lab)))
+      return grade_program(options, *lab, zip->folder());
+    if (zip && options.folder.empty()) return grade_whole_submission(options, *lab);
   }
   const auto grade_files = options.files.size() == 1 ? grade_code : grade_whole_submission;
   if (std::ranges::any_of(options.files, is_code_file)) return grade_files(options, *lab);

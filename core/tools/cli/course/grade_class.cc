@@ -9,6 +9,7 @@
 #include "cli/course/grade_modes.h"
 #include "cli/course/parallel_grading.h"
 #include "cli/course/submission_grader.h"
+#include "cli/json/json_output.h"
 #include "cli/print.h"
 #include "course/authoring/zip_writer.h"
 #include "course/gradebook/class_report.h"
@@ -104,6 +105,24 @@ std::string report_of(const course::CohortRow& row) {
   return text("{}{}{}\n", out, row.notes, row.error.empty() ? total : row.error);
 }
 
+OrderedJson json_of_submission(const course::Lab& lab, const course::CohortRow& row) {
+  OrderedJson parts = OrderedJson::array();
+  OrderedJson all_lost = OrderedJson::array();
+  for (std::size_t i = 0; i < row.parts.size(); ++i) {
+    const course::CohortPart& part = row.parts[i];
+    OrderedJson lost = OrderedJson::array();
+    for (const std::string_view why : course::reasons_in(part.lost)) lost.push_back({{"why", why}});
+    all_lost.insert(all_lost.end(), lost.begin(), lost.end());
+    parts.push_back({{"part", i + 1},
+                     {"name", course::name_of_part({row}, i)},
+                     {"points", part.points},
+                     {"of", part.max_points},
+                     {"lost", lost}});
+  }
+  return {{"lab", lab.name}, {"points", row.points()}, {"of", row.max_points()},
+          {"parts", parts},  {"lost", all_lost},       {"trouble", row.error}};
+}
+
 }  // namespace
 
 int grade_class(const GradeOptions& options, const course::Lab& lab) {
@@ -150,7 +169,11 @@ int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) 
       write_requested({{options.outputs.gradescope, course::gradescope_results(row)},
                        {options.outputs.junit, course::junit_report(course->title(), {row})}});
   if (!written) return stopped(written.error());
-  out(without_controls(text("{}\n{}{}", course->title(), grader->total_text(), report_of(row))));
+  if (options.json) {
+    print_json(json_of_submission(lab, row));
+  } else {
+    out(without_controls(text("{}\n{}{}", course->title(), grader->total_text(), report_of(row))));
+  }
   return row.error.empty() && row.points() == row.max_points() ? kHolds : kDoesNotHold;
 }
 

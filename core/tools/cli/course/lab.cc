@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/course/lab_list.h"
 #include "cli/course/own_record.h"
+#include "cli/course/submission_file.h"
 #include "cli/course/terminal_lesson.h"
 #include "cli/print.h"
 #include "cli/trust.h"
@@ -26,9 +27,9 @@ std::vector<std::string> last_words(const LabOptions& options, const course::Lab
   const std::string what = shell_word(options.what);
   const std::string own = options.record.empty() ? "" : " " + shell_word(record.file());
   std::vector<std::string> out;
-  if (options.record.empty()) {
-    out.push_back(text("`orrery lab {} --hand-in {}` writes the file to hand in.", what,
-                       shell_word(lab->record_name() + ".json")));
+  if (options.record.empty() || !code_of(*lab).empty()) {
+    out.push_back(text("`{}{}` writes the file to hand in.", hand_in_command(*lab, options.what),
+                       own.empty() ? "" : " --record" + own));
   }
   out.push_back(text("`orrery grade {}{}` shows your score for the whole lab.", what, own));
   return out;

@@ -2,6 +2,7 @@
 
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
+#include "cli/course/submission_file.h"
 #include "cli/print.h"
 #include "course/lab_catalog.h"
 #include "platform/destination.h"
@@ -59,7 +60,9 @@ int add_to_own_record(const LabOptions& options) {
     return stopped(
         {Errc::NotFound, "--add: there is no home directory; name your record with --record FILE"});
   }
-  const auto added = course::add_records(file, options.added, options.student);
+  const auto given = record_files(options.added);
+  if (!given) return stopped(given.error());
+  const auto added = course::add_records(file, given->files, options.student);
   if (!added) return stopped(added.error());
   out(text("Added the work to {}.\n", file));
   return kHolds;
@@ -74,18 +77,22 @@ int hand_in_record(const LabOptions& options) {
   if (!lab) return stopped(lab.error());
   const auto record = own_record(options);
   if (!record) return stopped(record.error());
-  if (record->is_empty()) {
+  if (record->is_empty() && options.code.empty()) {
     return stopped({Errc::NotFound,
                     text("there is no work on this lab to hand in yet; `orrery lab {}` starts it",
                          shell_word(options.what))});
   }
   const auto written =
       platform::check_destination(options.hand_in, {lab->scenario()}).and_then([&] {
-        return record->copy_to(options.hand_in);
+        return write_submission(*lab, *record, options.code, options.hand_in);
       });
   if (!written) return stopped(written.error());
   out(text("Wrote your work to {}. `orrery grade {} {}` shows what it earns.\n", options.hand_in,
            shell_word(options.what), shell_word(options.hand_in)));
+  if (options.code.empty() && !code_of(*lab).empty()) {
+    out(text("It does not have your code. `{}` writes one file with both.\n",
+             hand_in_command(*lab, options.what)));
+  }
   return kHolds;
 }
 

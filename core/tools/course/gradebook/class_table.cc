@@ -88,6 +88,13 @@ std::string record_notes(const Grade& grade, const LabRecord& record) {
     for (const std::string& remark : integrity_remarks(at, part)) {
       out += text("Part {}: {}\n", at + 1, remark);
     }
+    for (const Prediction& one : graded.predictions) {
+      if (!one.has_rival) continue;
+      out += text(
+          "Part {}: the answers to \"{}\" differ between two tabs or computers, neither of which "
+          "knew of the other. The better one counts.\n",
+          at + 1, one.question);
+    }
     const Attempt done = record.attempt(at, graded.attempt);
     if (!graded.is_changed && !done.end.empty() && !graded.end.empty() &&
         !done.led_to(graded.end)) {

@@ -22,6 +22,11 @@ class AttemptRecorder {
   LabRecord& record() { return record_; }
   const LabRecord& record() const { return record_; }
 
+  // The attempt that the run on screen comes from.
+  const Attempt& attempt() const {
+    return now_.replayed.commands.empty() ? record_.current() : now_.replayed;
+  }
+
   // Begins an attempt at the lab's current part.
   void begin(const LabProgress& lab);
   // The lines so far lead to this place.

@@ -1,5 +1,5 @@
 // Asks a lesson's questions, and decides which answers count.
-#include <algorithm>
+#include <utility>
 
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
@@ -104,9 +104,13 @@ void Lesson::skip_question() {
 
 std::optional<LessonQuestion> Lesson::prediction() const {
   if (visit_.asked.empty()) return std::nullopt;
-  PartRecord attempts = attempts_at(lab_.part());
-  if (!lab_.keeps_first_answers()) std::ranges::reverse(attempts.attempts);
-  const auto answer = first_answer(visit_.asked, attempts);
+  const PartRecord attempts = attempts_at(lab_.part());
+  auto answer = first_answer(visit_.asked, attempts);
+  if (!lab_.keeps_first_answers()) {
+    for (const Attempt& one : attempts.attempts) {
+      if (auto later = first_answer(visit_.asked, {.attempts = {one}})) answer = std::move(later);
+    }
+  }
   if (!answer || *answer == kNoAnswer) return std::nullopt;
   return LessonQuestion{.ask = visit_.asked.back(), .answer = answer};
 }

@@ -13,6 +13,8 @@ struct Prediction {
   std::string right;
   std::string answer;  // the text of the choice, or the value; empty = never answered
   bool is_right = false;
+  bool has_rival =
+      false;  // the student has also answered otherwise, without knowledge of this answer
 };
 
 }  // namespace orrery::course

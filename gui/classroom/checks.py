@@ -2,14 +2,18 @@
 
 used by: living.py
 ideas:   `orrery grade` builds the walls around them. A few are looked at at a time, and each student's one after the
-         other; the page waits. What it came to stays beside the student's record, and the best one counts.
+         other; the page waits. What it came to stays beside the student's record, and the best one counts. The server
+         also checks code that the student has not, before it shows any points.
 """
 
 from __future__ import annotations
 
 import asyncio
+import collections
+import contextlib
 import functools
 import gzip
+import hashlib
 import json
 import os
 import sys
@@ -27,6 +31,8 @@ MOST_CODE = 100_000  # letters
 WAITING = 50  # students; more would wait for minutes
 LONGEST = 600  # seconds for one of them
 LOST = "lost.json"  # why the best version lost points, by lab
+CHECKED = "checked.json"  # digests of the versions that were checked last, by lab
+MOST_DIGESTS = 20
 BEST = "best-"  # before the name of what had most points
 
 
@@ -68,6 +74,10 @@ def write_code(folder: Path, name: str, said: Any) -> Path:
     return folder / name
 
 
+def digest_of(written: dict[str, Any]) -> str:
+    return hashlib.sha256(json.dumps([written.get("code"), written.get("files")], sort_keys=True).encode()).hexdigest()[:32]
+
+
 class Checks:
     def __init__(self, orrery: list[str], page_build: Path | None = None) -> None:
         """`page_build`: where the page's core was built; without it the page tells of a lost point, and can't play it."""
@@ -75,6 +85,27 @@ class Checks:
         self._page_build = page_build
         self._at_once = asyncio.Semaphore(max(1, (os.cpu_count() or 1) // 2))
         self._waiting: set[Path] = set()
+        # A whole class's unchecked code must not get in line before a student who waits.
+        self._unasked = asyncio.Semaphore(max(1, (os.cpu_count() or 1) // 2))
+        self._counting: dict[Path, asyncio.Lock] = collections.defaultdict(asyncio.Lock)
+        self._tried: dict[tuple[Path, str], set[str]] = {}  # also those that got no score, which a restart tries again
+
+    async def count(self, home: Path, lab: str, versions: list[dict[str, Any]]) -> None:
+        """Checks each of the versions that has not been checked, so that the best score includes it."""
+        if not versions:
+            return
+        async with self._counting[home]:
+            known = self._tried.get((home, lab), set()) | set(read_json(home / CHECKED).get(lab, []))
+            digests = {digest_of(one): one for one in versions if isinstance(one, dict)}
+            for written in (one for digest, one in digests.items() if digest not in known):
+                best = read_json(home / FUNCTIONS).get(lab)
+                if best and best["points"] >= best["of"]:
+                    break
+                with tempfile.TemporaryDirectory(prefix="orrery-check-") as made, contextlib.suppress(Trouble):
+                    file = write_code(Path(made), written_in(lab), written)
+                    async with self._unasked, self._at_once:
+                        await self._check(home, lab, file, written, Path(made, "runs"))
+            self._tried[home, lab] = set(digests)
 
     async def check(self, home: Path, lab: str, said: dict[str, Any]) -> dict[str, Any]:
         if home in self._waiting:
@@ -87,7 +118,7 @@ class Checks:
             with tempfile.TemporaryDirectory(prefix="orrery-check-") as made:
                 file = write_code(Path(made), written_in(lab), said)
                 async with self._at_once:
-                    return await self._check(home, lab, file, said)
+                    return await self._check(home, lab, file, said, self.module(home).parent)
         finally:
             self._waiting.discard(home)
 
@@ -95,16 +126,15 @@ class Checks:
         return home / "checked" / "orrery.wasm.gz"
 
     async def _check(
-        self, home: Path, lab: str, file: Path, written: dict[str, Any]
+        self, home: Path, lab: str, file: Path, written: dict[str, Any], runs: Path
     ) -> dict[str, Any]:
         name = file.name
-        runs = home / "checked"
         runs.mkdir(mode=0o700, exist_ok=True)
         for old in runs.iterdir():
             old.unlink()
         command = [*self._orrery, "grade", "--json", "--save", str(runs)]
         is_program = file.is_dir()
-        if self._page_build and not is_program:
+        if self._page_build and not is_program and runs == self.module(home).parent:
             command += ["--page", str(self._page_build)]
         grading = await asyncio.create_subprocess_exec(
             *command,
@@ -145,6 +175,14 @@ class Checks:
         self, home: Path, lab: str, grade: dict[str, Any], written: dict[str, Any]
     ) -> None:
         """What was written later takes nothing away."""
+        checked = read_json(home / CHECKED)
+        digests = [*checked.get(lab, []), digest_of(written)][-MOST_DIGESTS:]
+        self._keep_if_best(home, lab, grade, written)
+        write_whole(home / CHECKED, json.dumps({**checked, lab: digests}))
+
+    def _keep_if_best(
+        self, home: Path, lab: str, grade: dict[str, Any], written: dict[str, Any]
+    ) -> None:
         done = read_json(home / FUNCTIONS)
         best = done.get(lab, {"points": -1})
         if grade["points"] <= best["points"]:

@@ -7,26 +7,30 @@ ideas:   every address begins with a key: that of a seat, of the teacher, or of 
 
 from __future__ import annotations
 
+import asyncio
 import re
+import secrets
 import time
 from pathlib import Path
 from typing import Any
 
 from aiohttp import web
 from answers import PAGES, careful, page
-from remembered_seats import cookie_for, offers_html, remembered
+from remembered_seats import cookie, cookie_name, cookies_of, offers_html, remembered
 from results import BACK, Results, lab_titles
-from roster import Roster, Student, is_same, plain_name
+from roster import Roster, Student, Trouble, is_same, plain_name
 from tiles import in_order
 
 # aiohttp's default is 1 MB. One request may carry a whole chapter (8 MB), a record update and a run.
 LARGEST_REQUEST = 12 << 20
+REPEAT_WITHIN = 30  # seconds in which a form that is sent again is a double click
 
 
 class Classroom:
     def __init__(self, roster: Roster, results: Results) -> None:
         self.roster = roster
         self.results = results
+        self._joined: dict[int, tuple[str, float]] = {}  # by seat: the form that took it, and when
 
     # -- what differs from class to class
 
@@ -37,6 +41,9 @@ class Classroom:
     async def home(self, student: Student) -> Path:
         """With all that is known of the student in it."""
         return self.roster.home(student)
+
+    async def count_code(self, student: Student, lab: str) -> None:
+        """Scores the code that the student has not had checked. `lab`: empty = all."""
 
     async def let_go(self, student: Student) -> None:
         """Nothing of the seat is in use any more."""
@@ -75,30 +82,49 @@ class Classroom:
 
     def join_page(self, request: web.Request, status: int = 200, trouble: str = "", name: str = "", id: str = "") -> web.Response:
         offers = offers_html(remembered(request.cookies, self.roster))
-        return page(request, "join.html", status, offers, trouble=trouble, given_name=name, given_id=id)
+        return page(request, "join.html", status, offers, trouble=trouble, given_name=name, given_id=id, form=secrets.token_hex(16))
 
     def forget(self, request: web.Request, seat: str) -> web.Response:
         answer = web.Response(status=303, headers={"Location": self.roster.door})
-        for one in remembered(request.cookies, self.roster):
-            if str(one.seat) == seat:
-                answer.headers.add("Set-Cookie", cookie_for(one, request.secure, lifetime=0))
+        for one in self.roster.students:
+            for name in cookies_of(one, request.cookies) if str(one.seat) == seat else []:
+                answer.headers.add("Set-Cookie", cookie(name, "", request.secure))
         return answer
+
+    def renew(self, request: web.Request, key: str) -> web.Response:
+        """A browser that remembers a student learns their new link. Any other may be a public one, and learns nothing."""
+        answer = web.Response(status=204)
+        if (student := self.roster.find(key)) and cookies_of(student, request.cookies):
+            answer.headers.add("Set-Cookie", cookie(cookie_name(student), key, request.secure))
+        return answer
+
+    def to_seat(self, request: web.Request, student: Student) -> web.Response:
+        headers = {"Location": f"../seat/{student.key}/", "Set-Cookie": cookie(cookie_name(student), student.key, request.secure)}
+        return web.Response(status=303, headers=headers)
 
     async def come_in(self, request: web.Request) -> web.StreamResponse:
         await self.see_door(request)
         said = await request.post()
         if "forget" in said:
             return self.forget(request, str(said["forget"]))
-        name, id = str(said.get("name", "")), str(said.get("id", ""))
+        if "renew" in said:
+            return self.renew(request, str(said["renew"]))
+        name, id, form = str(said.get("name", "")), str(said.get("id", "")), str(said.get("form", ""))
         if not plain_name(name):
             return self.join_page(request, 400, "Enter your name, so that your teacher can tell whose work this is.", name, id)
-        if taken := self.roster.named(name):
+        if taken := self.roster.with_id(id) or self.roster.named(name):
+            first_form, when = self._joined.get(taken.seat, ("", 0.0))
+            if form and is_same(form, first_form) and time.time() - when < REPEAT_WITHIN and not taken.is_freed:
+                return self.to_seat(request, taken)
             remedy = "ask your teacher to give you your seat back" if taken.is_freed else "open your own link again, or ask your teacher for it"
-            words = f"{taken.name} has already joined. If that's you, {remedy}. Otherwise, add something to your name to make it unique."
+            if self.roster.with_id(id):
+                words = f"Somebody has already joined with this e-mail address or student number. If that's you, {remedy}."
+            else:
+                words = f"{taken.name} has already joined. If that's you, {remedy}. Otherwise, add something to your name to make it unique."
             return self.join_page(request, 409, words, name, id)
         student = self.roster.add(name, id)
-        headers = {"Location": f"../seat/{student.key}/", "Set-Cookie": cookie_for(student, request.secure)}
-        return web.Response(status=303, headers=headers)
+        self._joined[student.seat] = (form, time.time())
+        return self.to_seat(request, student)
 
     # -- the teacher
 
@@ -150,10 +176,14 @@ class Classroom:
         student = self.looked_at(request)
         if student.seat == 0:
             raise web.HTTPNotFound
-        self.roster.set_id(student, await request.text())
+        id = await request.text()
+        if (other := self.roster.with_id(id)) and other is not student:
+            raise Trouble(f"{other.title()} already has the ID {other.id}, and a gradebook takes each ID only once.")
+        self.roster.set_id(student, id)
         return web.json_response({"id": student.id})
 
-    async def homes(self) -> list[tuple[Student, Path]]:
+    async def homes(self, lab: str) -> list[tuple[Student, Path]]:
+        await asyncio.gather(*(self.count_code(one, lab) for one in self.roster.students))
         return [(one, await self.home(one)) for one in list(self.roster.students)]
 
     async def hand_back(self, request: web.Request) -> web.StreamResponse:
@@ -165,7 +195,7 @@ class Classroom:
         to = self.roster.folder / "back" / f"{lab}-{BACK[way]}"
         to.parent.mkdir(mode=0o700, exist_ok=True)
         to.unlink(missing_ok=True)
-        caveats = await self.results.hand_back(way, lab, await self.homes(), to)
+        caveats = await self.results.hand_back(way, lab, await self.homes(lab), to)
         return web.json_response({"file": f"back/{to.name}", **caveats})
 
     async def see_back(self, request: web.Request) -> web.StreamResponse:
@@ -180,7 +210,7 @@ class Classroom:
         """Of a lab, or of all that somebody has begun."""
         self.check_teacher(request)
         lab = request.query.get("lab", "")
-        students = await self.homes()
+        students = await self.homes(lab)
         if request.path.endswith(".csv"):
             text = await self.results.csv(lab, students)
             named = {"Content-Disposition": 'attachment; filename="results.csv"'}

@@ -1,17 +1,16 @@
-"""Loads the work in a student's folder that releases up to 0.4.5, or a remote desktop, have written."""
+"""Loads the work in a student's folder that an earlier release, or a remote desktop, has written."""
 
 from __future__ import annotations
 
 import contextlib
 import json
-import shutil
 import time
 from pathlib import Path
 from typing import Any
 
 from bounded_json import parse_json
 from checks import functions
-from journal import DETAILS, JOURNAL, Attempt, Journal, attempts_in, continues
+from journal import Record, entries_in
 from kept import RECORD, read_json, write_whole
 from members import PROGRAM, files_in
 from notebook import PLACE, open_lab_in, read_lines
@@ -22,40 +21,25 @@ FREE_RUN = "last.orrery"
 LARGEST_RUN = 1 << 20  # bytes
 LANGUAGE = "language.json"
 DESKTOP = "seat.json"
-FORMAT_WITH_NUMBERS = 4
-KEPT_ATTEMPTS = 16  # of one part; beyond that, a record forgets some on purpose
+ATTEMPT_KEYS = ("worlds", "release", "checksum", "end", "reached", "edition")  # that an earlier journal has
 
 
-def back_up(file: Path) -> None:
-    shutil.copy2(file, file.with_name(f"{file.name}.before-{time.time_ns()}"))
-
-
-def put_attempts(record: dict[str, Any], part: str, attempts: list[Attempt]) -> None:
-    for number, attempt in enumerate(attempts, 1):
-        suffix = "" if number == len(attempts) else f" before {number}"
-        for name in DETAILS:
-            record.pop(f"{part} {name}{suffix}", None)
-        record |= {f"{part} {name}{suffix}": value for name, value in attempt.items()}
-
-
-def restore_overwritten(home: Path) -> None:
-    """Puts back the attempts that only the journal still has, before the record's own."""
-    record = read_json(home / RECORD)
-    if not record or record.get("format") == FORMAT_WITH_NUMBERS or not (home / JOURNAL).is_file():
-        return
-    restored = dict(record)
-    in_record = attempts_in(record)
-    in_journal = attempts_in(Journal(home).as_record({}))
-    for part in dict.fromkeys(name for name, _ in in_journal):
-        kept = [one for name, one in in_record if name == part]
-        logged = [one for name, one in in_journal if name == part]
-        lost = [one for one in logged if not any(continues(other, one) or continues(one, other) for other in kept)]
-        if lost and len(kept) < KEPT_ATTEMPTS:
-            put_attempts(restored, part, lost + kept)
-            restored[f"{part} tried"] = len(lost + kept)
-    if restored != record:
-        back_up(home / RECORD)
-        write_whole(home / RECORD, json.dumps(restored, ensure_ascii=False, indent=1))
+def earlier_journal(home: Path) -> Record:
+    """Returns the record that an earlier release graded from. Its entries each add lines to the attempt at a position."""
+    parts: dict[str, list[dict[str, Any]]] = {}
+    for _, entry in entries_in(home):
+        with contextlib.suppress(KeyError, TypeError, IndexError):
+            attempts = parts.setdefault(entry["part"], [])
+            if entry["attempt"] == len(attempts) + 1:
+                attempts.append({"lines": ""})
+            lines = attempts[entry["attempt"] - 1]["lines"] + entry["lines"]
+            attempts[entry["attempt"] - 1] = {name: entry[name] for name in ATTEMPT_KEYS if name in entry} | {"lines": lines}
+    return {
+        f"{part} {key}{'' if position == len(attempts) else f' before {position}'}": value
+        for part, attempts in parts.items()
+        for position, attempt in enumerate(attempts, 1)
+        for key, value in attempt.items()
+    }
 
 
 def mend_record(home: Path) -> None:
@@ -71,7 +55,6 @@ def mend_record(home: Path) -> None:
         file.parent.mkdir(parents=True, exist_ok=True)
         write_whole(file, json.dumps(record, ensure_ascii=False, indent=1))
         (home / UPDATES).unlink()
-    restore_overwritten(home)
 
 
 def earlier_code(home: Path, versions: Versions) -> list[Version]:

@@ -21,8 +21,9 @@ SCRIPT = re.compile(r"labs/([^/]+)/scenario\.crank")
 CORE = re.compile(rb'<script id="core-code"[^<]*</script>')
 FOLDED_ANSWER = re.compile(rb"<details.*?</details>", re.DOTALL)
 LINK_TO_WITHHELD = re.compile(rb'<a href="[./]*(source/index|slides)\.html">(Source|Slides)</a>')  # in the navigation bar
-# The web app in one file and the search index have their own copies of the labs, and the slides explain their bugs.
-WITHHELD = ("orrery.html", "search-index.js", "slides.html")
+SEARCH_INDEX = "search-index.js"
+# The web app in one file has its own copy of the labs, and the slides explain their bugs.
+WITHHELD = ("orrery.html", "slides.html")
 
 
 def student_copy(orrery: list[str], folder: str) -> dict[str, str]:
@@ -49,6 +50,15 @@ def packed(texts: dict[str, str]) -> bytes:
     return gzip.compress(json.dumps(texts).encode(), mtime=0)
 
 
+def without_answers(index: bytes) -> bytes:
+    """A lab's entries in the search index keep only their headings, because their text has the folded answers too."""
+    variable, _, entries = index.decode().partition(" = ")
+    served = [one for one in json.loads(entries.rstrip(";\n")) if not one["url"].startswith(("source/", *WITHHELD))]
+    for one in served:
+        one["text"] = "" if one["url"].startswith("labs/") else one["text"]
+    return f"{variable} = {json.dumps(served)};\n".encode()
+
+
 def with_solutions(site: Path) -> dict[str, bytes | None]:
     """Returns the site's files that a class without grades replaces."""
     return {TEXTS: packed(site_texts(site))} if own_folders() else {}
@@ -67,6 +77,8 @@ def without_solutions(site: Path, orrery: list[str]) -> dict[str, bytes | None]:
     # The book links to source files, among them the functions that students write.
     out |= dict.fromkeys(page.relative_to(site).as_posix() for page in site.glob("source/**/*.html"))
     out[TEXTS] = packed(texts)
+    if (site / SEARCH_INDEX).is_file():
+        out[SEARCH_INDEX] = without_answers((site / SEARCH_INDEX).read_bytes())
     for page in site.rglob("*.html"):
         name = page.relative_to(site).as_posix()
         if name not in out:

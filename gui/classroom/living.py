@@ -9,43 +9,41 @@ ideas:   the browsers do the work. This side hands out files, writes down what e
 from __future__ import annotations
 
 import asyncio
-import hashlib
 import json
-import mimetypes
 import secrets
 import time
 from pathlib import Path
 from typing import Any
 
 from aiohttp import web
-from answers import page, top_of
+from answers import page
 from bounded_json import parse_json
 from checks import Checks, functions
 from classroom import Classroom
 from kept import FUNCTIONS, RECORD, read_json, write_whole
-from members import languages, vetted
-from notebook import Notebook
+from members import is_for_members, languages, vetted
+from notebook import Notebook, read_lines
 from portfolio import Portfolio
-from results import Results
+from results import Results, all_labs
 from roster import Roster, Student, Trouble
+from seat_site import SeatSite, Served
 from tiles import place_words, tile
 from versions import version_in
 
 FOR_EVERYONE = "for-everyone.json"
 OFFERED = "offered.json"  # the teacher's run, as their page has prepared it for others
 WITHHELD = "A graded class does not serve this page, because it shows solutions of the labs."
+OUTSIDE = (
+    "This address belongs to no student. Open your own link to the class in this browser: "
+    "it offers you any work that you have done here."
+)
 LOOKS = 10  # seconds since the teacher's page has asked last
 
 # WebAssembly is compiled in the page, and in the worker that has these headers of its own.
 SAFE = (
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data: blob:; "
-    "base-uri 'self'; form-action 'self'; frame-ancestors "
+    "base-uri 'self'; form-action 'self'; frame-ancestors 'none'"
 )
-
-
-# What a class adds to the page.
-STYLES = ("class.css",)
-SCRIPTS = ("class.js", "function.js", "member.js", "work_upload.js")
 
 
 class Living(Classroom):
@@ -59,25 +57,11 @@ class Living(Classroom):
     ) -> None:
         """`replaced`: files to serve instead of the site's, or None for those to withhold."""
         super().__init__(roster, results)
-        self.site = site
+        self.site = SeatSite(site, replaced or {})
         self.checks = checks
-        self._replaced = replaced or {}
-        self._files: dict[str, Path] = {}
-        for one in site.rglob("*"):
-            if one.is_file():
-                self._files[str(one.relative_to(site))] = one
-        self._fingerprint = self._fingerprint_of("orrery.wasm.gz", "orrery.html", "texts.json.gz")
         self._notebooks: dict[int, Notebook] = {}
         self._portfolios: dict[int, Portfolio] = {}
         self._visit = read_json(roster.folder / FOR_EVERYONE)
-
-    def _fingerprint_of(self, *names: str) -> str:
-        """Changes with the core and the labs, which decide what a student's lines do."""
-        out = hashlib.sha256()
-        for name in names:
-            if name in self._files:
-                out.update(self._replaced.get(name) or self._files[name].read_bytes())
-        return out.hexdigest()[:16]
 
     def notebook(self, student: Student) -> Notebook:
         if student.seat not in self._notebooks:
@@ -90,7 +74,20 @@ class Living(Classroom):
         return self._portfolios[student.seat]
 
     def tile(self, student: Student, now: float) -> dict[str, Any]:
-        return tile(student, self.notebook(student), now)
+        """The page in which the student acted last says where they are, and their work says how far they have come."""
+        notebook = self.notebook(student)
+        shown = dict(notebook.shown)
+        if (lab := shown.get("name", "")) and shown.get("lab"):
+            shown["done"] = (self.portfolio(student).parts_done(lab) or shown.get("done", []))[:20]
+            if lab in functions() or (lab in all_labs() and is_for_members(lab)):
+                shown["code"] = read_json(self.roster.home(student) / FUNCTIONS).get(lab, {})
+        return tile(student, notebook, now, shown)
+
+    async def count_code(self, student: Student, lab: str) -> None:
+        portfolio = self.portfolio(student)
+        for one in all_labs():
+            if lab in ("", one):
+                await self.checks.count(portfolio.home, one, portfolio.code_for(one))
 
     async def home(self, student: Student) -> Path:
         portfolio = self.portfolio(student)
@@ -100,44 +97,6 @@ class Living(Classroom):
     async def let_go(self, student: Student) -> None:
         self._notebooks.pop(student.seat, None)
 
-    # -- the page and its files
-
-    def page_for(self, request: web.Request, kind: str) -> web.Response:
-        """`kind`: work, or look at somebody's."""
-        text = (self._replaced.get("index.html") or (self.site / "index.html").read_bytes()).decode()
-        base = f'<base href="{top_of(request)}living/">'
-        text = text.replace("<head>", f"<head>{base}", 1)
-        text = text.replace("<body>", f'<body data-class="{kind}">', 1)
-        last = '<script src="page.js"></script>'
-        own = [
-            f'<link rel="stylesheet" href="{name}">'
-            for name in STYLES
-            if name in self._files
-        ]
-        own += [
-            f'<script src="{name}"></script>' for name in SCRIPTS if name in self._files
-        ]
-        text = text.replace(last, "\n".join([*own, last]), 1)
-        headers = {"Content-Security-Policy": SAFE + "'none'"}
-        return web.Response(text=text, content_type="text/html", headers=headers)
-
-    async def see_file(self, request: web.Request) -> web.StreamResponse:
-        name = request.match_info["name"]
-        if name not in self._files:
-            raise web.HTTPNotFound
-        if self._replaced.get(name, b"") is None:
-            return page(request, "sorry.html", 404, words=WITHHELD)
-        # What is packed stays so: the page unpacks it itself.
-        kind = mimetypes.guess_type(name)[0] if not name.endswith(".gz") else None
-        headers = {
-            "Content-Type": kind or "application/octet-stream",
-            # The book has clusters in its pages.
-            "Content-Security-Policy": SAFE + "'self'",
-        }
-        if name in self._replaced:
-            return web.Response(body=self._replaced[name], headers=headers)
-        return web.FileResponse(self._files[name], headers=headers)
-
     # -- who works: a student, or the teacher in a window of her own
 
     def owner(self, request: web.Request) -> Student:
@@ -146,9 +105,24 @@ class Living(Classroom):
         self.check_teacher(request)
         return self.roster.teacher
 
-    async def see_seat(self, request: web.Request) -> web.StreamResponse:
+    async def see_file(self, request: web.Request) -> web.StreamResponse:
         self.owner(request)
-        return self.page_for(request, "work")
+        name = request.match_info["name"]
+        if self.site.withholds(name):
+            return page(request, "sorry.html", 404, words=WITHHELD)
+        if served := self.site.file(name):
+            return response_of(served)
+        raise web.HTTPNotFound
+
+    async def see_outside(self, request: web.Request) -> web.StreamResponse:
+        """Earlier releases served the site here, and students may have kept the address."""
+        return page(request, "sorry.html", 404, words=OUTSIDE)
+
+    async def see_who(self, request: web.Request) -> web.StreamResponse:
+        """For the bar on each of the seat's pages."""
+        student = self.owner(request)
+        door = {"door": f"../../join/{self.roster.door}"} if student.seat else {}
+        return web.json_response({"name": student.title() if student.seat else "Teacher", "seat": student.seat, **door})
 
     async def seat_kept(self, request: web.Request) -> web.StreamResponse:
         """All that a page needs to go on, even if this server then goes away."""
@@ -158,7 +132,7 @@ class Living(Classroom):
         who["broadcasts"] = student.seat == 0
         code = {"functions": functions(), "languages": languages(), "best": read_json(self.roster.home(student) / FUNCTIONS)}
         work = {"work": versions.since(None, set()), "since": versions.mark}
-        return web.json_response({**who, **code, **work, "site": self._fingerprint, "visit": self._visit_for(student)})
+        return web.json_response({**who, **code, **work, "site": self.site.fingerprint, "visit": self._visit_for(student)})
 
     def _visit_for(self, student: Student) -> str | None:
         """The teacher is there already."""
@@ -192,8 +166,11 @@ class Living(Classroom):
         return web.json_response({"lines": self._visit.get("lines", [])})
 
     async def see_best(self, request: web.Request) -> web.StreamResponse:
-        """The best points of the student's code, by lab."""
-        return web.json_response(read_json(self.roster.home(self.owner(request)) / FUNCTIONS))
+        """The best points of the student's code, by lab. Those of the lab that is asked for include unchecked code."""
+        student = self.owner(request)
+        if lab := request.query.get("lab"):
+            await self.count_code(student, lab)
+        return web.json_response(read_json(self.roster.home(student) / FUNCTIONS))
 
     async def vet(self, request: web.Request) -> web.StreamResponse:
         """Refuses a program's files if no check would take them."""
@@ -220,12 +197,12 @@ class Living(Classroom):
 
     async def see_student(self, request: web.Request) -> web.StreamResponse:
         self.looked_at(request)
-        return self.page_for(request, "look")
+        return response_of(self.site.app("look", "../0/"))
 
     async def student_kept(self, request: web.Request) -> web.StreamResponse:
         student = self.looked_at(request)
         notebook = self.notebook(student)
-        lines = notebook.lines_for(self._fingerprint, read_json(await self.home(student) / RECORD))
+        lines = notebook.lines_for(self.site.fingerprint, read_json(await self.home(student) / RECORD))
         # What the teacher does beside the student's run is the teacher's own.
         own = {"owner": self.roster.teacher.owner, "id": ""}
         return web.json_response({**own, "title": student.title(), "lines": lines, "count": notebook.count})
@@ -264,22 +241,30 @@ class Living(Classroom):
         for own in ("/seat/{key}", "/class/{key}/0"):
             out += [
                 web.post(own + "/sync", self.sync),
-                web.get(own + "/", self.see_seat),
+                web.get(own + "/who", self.see_who),
                 web.get(own + "/kept", self.seat_kept),
                 web.get(own + "/visit", self.see_visit),
                 web.get(own + "/best", self.see_best),
                 web.post(own + "/vet", self.vet),
                 web.post(own + "/function", self.check),
                 web.get(own + "/checked", self.checked),
+                web.get(own + "/{name:.*}", self.see_file),
             ]
         return [
             *out,
-            web.get("/living/{name:.+}", self.see_file),
+            web.get("/living/{name:.*}", self.see_outside),
             web.post("/class/{key}/gather", self.gather),
             web.get(seat + "/", self.see_student),
             web.get(seat + "/kept", self.student_kept),
             web.get(seat + "/news", self.student_news),
         ]
+
+
+def response_of(served: Served) -> web.StreamResponse:
+    headers = {"Content-Type": served.kind, "Content-Security-Policy": SAFE}
+    if isinstance(served.content, Path):
+        return web.FileResponse(served.content, headers=headers)
+    return web.Response(body=served.content, headers=headers)
 
 
 async def said_in(request: web.Request) -> dict[str, Any]:

@@ -26,6 +26,7 @@ NAME = re.compile(r"\w[\w.-]{0,59}")
 GRADES_PROGRAM = re.compile(r"orrery grade \S+ -- ")
 
 
+@functools.lru_cache(maxsize=256)
 def is_for_members(lab: str) -> bool:
     """Whether the lab's text asks for a program: it shows the command that grades one."""
     texts = LABS.glob(f"[0-9]*-{lab}/lab.md")

@@ -26,6 +26,7 @@ AWAY = 3600  # seconds after which a student begins a new sitting
 
 SHOWN = {
     "lab": str,
+    "name": str,
     "number": int,
     "part": int,
     "done": list,
@@ -37,6 +38,8 @@ SHOWN = {
     "start": bool,
     "visits": bool,
 }
+
+IN_LAB = ("lab", "name", "number", "part", "done", "over", "wrong")
 
 
 def read_lines(home: Path) -> list[Any]:
@@ -69,6 +72,7 @@ class Notebook:
         self.shown: dict[str, Any] = {}
         self.trouble = ""
         self.heard_at = 0.0
+        self.chapter_heard_at = 0.0  # from the page in which the student has acted last
         self.looked_at = 0.0  # by the teacher
         self.acted_at = time.time()
         self.part_since = time.time()
@@ -125,6 +129,10 @@ class Notebook:
         have = self._take_lines(said, now)
         if have < 0:
             return have
+        if said.get("chapter") == self.chapter:
+            self.chapter_heard_at = now
+        elif now - self.chapter_heard_at < HERE:
+            return have  # a page that is only left open
         if "shown" in said:
             self._take_shown(shown_in(said["shown"]), now)
         return have
@@ -153,7 +161,10 @@ class Notebook:
         return self.count
 
     def _take_shown(self, shown: dict[str, Any], now: float) -> None:
-        if not shown.get("visits") and part_of(shown) != part_of(self.shown):
+        if shown.get("visits") or shown.get("start"):
+            # The student has not moved on in their lab.
+            shown |= {name: self.shown[name] for name in IN_LAB if name in self.shown}
+        if part_of(shown) != part_of(self.shown):
             self.part_since = now
             self.wrong_before = shown.get("wrong", 0)
         is_news = {**shown, "told": "", "members": []} != {

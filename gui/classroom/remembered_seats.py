@@ -15,17 +15,27 @@ PREFIX = "orrery-seat-"
 LIFETIME = 180 * 24 * 3600  # seconds; a semester
 
 
-def cookie_for(student: Student, is_https: bool, lifetime: int = LIFETIME) -> str:
-    """Returns the value of a Set-Cookie header. A lifetime of 0 makes the browser forget the student."""
-    name = PREFIX + digest(student.key).hex()[:12]
+def cookie_name(student: Student) -> str:
+    """It outlives the student's link."""
+    return PREFIX + digest(student.owner).hex()[:12]
+
+
+def cookie(name: str, key: str, is_https: bool) -> str:
+    """Returns the value of a Set-Cookie header. An empty key makes the browser forget the cookie."""
     secure = "; Secure" if is_https else ""
-    return f"{name}={student.key if lifetime else ''}; Max-Age={lifetime}; HttpOnly; SameSite=Lax{secure}"
+    return f"{name}={key}; Max-Age={LIFETIME if key else 0}; HttpOnly; SameSite=Lax{secure}"
+
+
+def cookies_of(student: Student, cookies: Mapping[str, str]) -> list[str]:
+    """Returns the names of the cookies by which the browser knows the student, whether or not their link is still valid."""
+    own = cookie_name(student)
+    return [name for name, key in cookies.items() if name == own or (name.startswith(PREFIX) and key == student.key)]
 
 
 def remembered(cookies: Mapping[str, str], roster: Roster) -> list[Student]:
     """Returns the students who have joined in this browser, and whose links are still valid."""
     found = (roster.find(key) for name, key in cookies.items() if name.startswith(PREFIX))
-    return [one for one in found if one]
+    return list({one.seat: one for one in found if one}.values())
 
 
 def offers_html(students: list[Student]) -> str:

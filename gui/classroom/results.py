@@ -21,7 +21,6 @@ from pathlib import Path
 from typing import Any
 
 from checks import LOST, best_of, function_of, written_in
-from journal import JOURNAL, Journal
 from kept import FUNCTIONS, RECORD, read_json
 from own_labs import lab_folders, read_text
 from roster import Student, Trouble
@@ -71,9 +70,6 @@ class Work:
         has_record = file.is_file()
         self.record = file.read_bytes() if has_record else b"{}"
         record = read_json(file)
-        if has_checks and (home / JOURNAL).is_file():
-            record = Journal(home).as_record(record)
-            self.record = json.dumps(record).encode()
         if student.id and ("format" in record or not record):
             # It may have been given after the work. In records of old it says whose worlds they are.
             self.record = json.dumps({**record, "student": student.id}).encode()
@@ -110,10 +106,16 @@ class Work:
                 out.update(file.read_bytes() if file.is_file() else b"")
         return out.digest()
 
+    def record_for(self, labs: list[str]) -> bytes:
+        """The grader takes a record of other labs alone for a wrong file, but here it is a student with no points yet."""
+        if not self.recorded or not (self.recorded | set(labs)) <= set(all_labs()) or self.recorded & set(labs):
+            return self.record
+        return json.dumps({"student": self.student.record_id()}).encode()
+
     def hand_in(self, lab: str, folder: Path) -> None:
         """Writes what the student would have submitted."""
         folder.mkdir(parents=True)
-        (folder / RECORD.name).write_bytes(self.record)
+        (folder / RECORD.name).write_bytes(self.record_for([lab]))
         if code := self.code(lab):
             copy = shutil.copytree if code.is_dir() else shutil.copy
             copy(code, folder / written_in(lab))

@@ -190,6 +190,10 @@ class Roster:
         same = (one for one in self.students if one.name.casefold() == wanted)
         return next(same, None) if wanted else None
 
+    def with_id(self, id: str) -> Student | None:
+        wanted = plain_name(id).casefold()
+        return next((one for one in self.students if wanted and one.id.casefold() == wanted), None)
+
     def home(self, student: Student) -> Path:
         """What is the student's own."""
         home = self.folder / "seats" / f"{student.seat:02}"

@@ -11,7 +11,7 @@ import hashlib
 import json
 import re
 import secrets
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +20,7 @@ from kept import append, write_whole
 from roster import Trouble
 
 WORK = "work.jsonl"
-KINDS = ("record", "draft", "program", "function", "note")
+KINDS = ("record", "draft", "program", "function", "earlier", "note")
 NOTE_WRITER = "latest"
 FROM_FILE = "file-"  # begins the writer of a version that was read from another file
 WRITER = re.compile(r"[a-z0-9-]{1,40}")
@@ -41,6 +41,7 @@ class Version:
     clock: dict[str, int]  # for each writer, the last of its versions that went into this one
     time: int
     value: Any  # None if the student has deleted the work
+    done: list[bool] | None = None  # of a record: the lab's parts that the web app's core found done in it
 
     @property
     def key(self) -> str:
@@ -50,7 +51,10 @@ class Version:
         return self.clock.get(other.writer, 0) >= other.clock[other.writer]
 
     def line(self) -> str:
-        return json.dumps(vars(self), separators=(",", ":")) + "\n"
+        return json.dumps(self.as_json(), separators=(",", ":")) + "\n"
+
+    def as_json(self) -> dict[str, Any]:
+        return {name: value for name, value in vars(self).items() if name != "done" or value is not None}
 
 
 def version_in(said: Any) -> Version:
@@ -63,6 +67,7 @@ def version_in(said: Any) -> Version:
             and len(out.name) <= LONGEST_NAME
             and WRITER.fullmatch(out.writer)
             and out.writer in out.clock
+            and isinstance(out.done, list | None)
             and all(isinstance(one, int) and one >= 0 for one in (out.time, *out.clock.values()))
         )
     except (TypeError, AttributeError):
@@ -72,10 +77,10 @@ def version_in(said: Any) -> Version:
     return out
 
 
-def stored_version(kind: str, name: str, value: Any) -> Version:
+def stored_version(kind: str, name: str, value: Any, source: str = FROM_FILE) -> Version:
     """Wraps work that is in a file of its own. The writer's name comes from the value, so reading it twice adds nothing."""
     digest = hashlib.sha256(json.dumps(value).encode()).hexdigest()[:16]
-    writer = NOTE_WRITER if kind == "note" else FROM_FILE + digest
+    writer = NOTE_WRITER if kind == "note" else source + digest
     return Version(kind, name, writer, {writer: 1}, 0, value)
 
 
@@ -139,6 +144,9 @@ class Versions:
         """In the order of their arrival, without deletions."""
         return [one.version for one in self._in_order() if one.version.kind == kind and one.version.value is not None]
 
+    def of(self, kind: str, name: str) -> list[Version]:
+        return [one.version for one in self._subjects.get((kind, name), []) if one.version.value is not None]
+
     def has_subject(self, kind: str, name: str) -> bool:
         return (kind, name) in self._subjects
 
@@ -153,4 +161,4 @@ class Versions:
             return []
         found = re.fullmatch(rf"{self._session} (\d{{1,12}})", str(mark))
         after = int(found[1]) if found else 0
-        return [asdict(one.version) for one in self._in_order() if one.arrival > after and one.version.key not in known]
+        return [one.version.as_json() for one in self._in_order() if one.arrival > after and one.version.key not in known]

@@ -7,12 +7,10 @@ from living_test import LAB, SHOWN, Case, version
 
 # isort: split
 # living_test skips without aiohttp, and puts the server's modules on the path.
-from journal import Journal
 from kept import RECORD
 
 PRESSES = [LAB, {"ask": "lab", "do": "on"}, {"ask": "lab", "do": "answer", "words": "2"}]
 OLD = {"format": 2, "first-watch 1 lines": "answer 2) old\n", "first-watch 1 release": "0.2.0", "first-watch 1 tried": 1}
-NEW = {"format": 3, "first-watch 1 lines": "answer 1) later\n", "first-watch 1 release": "0.4.3", "first-watch 1 edition": 3}
 
 
 class EarlierRelease(Case):
@@ -80,16 +78,12 @@ class EarlierRelease(Case):
         self.assertEqual(await self.work(), {})
         self.assertEqual([one.read_text() for one in (self.home / RECORD).parent.iterdir()], ['{"first-watch 1 li'])
 
-    async def test_the_journal_restores_an_overwritten_attempt_before_the_later_one(self):
-        for record in (OLD, NEW):
-            Journal(self.home).add(record)
-        self.write(RECORD, OLD | NEW)
+    async def test_the_page_gets_the_attempts_that_only_an_earlier_journal_has(self):
+        entry = {"part": "first-watch 1", "release": "0.2.0"}
+        added = [(1, "a\n"), (2, "b\n"), (1, "c\n")]
+        self.write("journal.jsonl", *({**entry, "attempt": number, "lines": lines} for number, lines in added))
         record = json.loads((await self.work())["record first-watch"])
-        self.assertLessEqual(NEW.items(), record.items())
-        self.assertEqual(record["first-watch 1 lines before 1"], OLD["first-watch 1 lines"])
-        self.assertNotIn("first-watch 1 edition before 1", record)
-        (backup,) = (self.home / RECORD).parent.glob("*.before-*")
-        self.assertEqual(json.loads(backup.read_text()), OLD | NEW)
+        self.assertEqual((record["first-watch 1 lines before 1"], record["first-watch 1 lines"]), ("a\nc\n", "b\n"))
 
 
 if __name__ == "__main__":

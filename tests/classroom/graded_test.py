@@ -19,8 +19,10 @@ from living_test import Case, version
 from aiohttp.test_utils import TestClient, TestServer
 from checks import Checks
 from graded_site import without_solutions
+from journal import records_in
 from kept import RECORD
 from living import Living
+from members import files_in
 from places import LABS
 from results import Results
 from roster import Roster
@@ -69,15 +71,16 @@ class Graded(Case):
 
     async def test_no_solution_is_served(self) -> None:
         self.assertIn(SOLUTION, (LABS.parent / SCRIPT).read_text("utf-8"))
-        packed = await (await self.web.get("/living/texts.json.gz")).read()
+        packed = await (await self.web.get(f"{self.teacher}/0/texts.json.gz")).read()
         script = json.loads(gzip.decompress(packed))[SCRIPT]
         self.assertIn("\ntask Write the key hello", script)
         self.assertNotIn(SOLUTION, script)
-        self.assertEqual((await self.web.get("/living/orrery.html")).status, 404)
+        self.assertEqual((await self.web.get(f"{self.teacher}/0/orrery.html")).status, 404)
 
     async def test_what_is_withheld_is_not_offered_and_says_why(self) -> None:
-        self.assertEqual(await (await self.web.get("/living/manual.html")).text(), '<a href="labs/index.html">Labs</a>')
-        self.assertIn("A graded class does not serve this page", await (await self.web.get("/living/slides.html")).text())
+        self.assertEqual(await (await self.web.get(f"{self.teacher}/0/manual.html")).text(), '<a href="labs/index.html">Labs</a>')
+        slides = await self.web.get(f"{self.teacher}/0/slides.html")
+        self.assertIn("A graded class does not serve this page", await slides.text())
 
     async def test_a_damaged_record_costs_nothing_else(self) -> None:
         seat = await self.come("Anna")
@@ -98,7 +101,7 @@ class Graded(Case):
         await self.hand_in(seat, honest, a=2)
         journal = self.folder / "class/seats/01/journal.jsonl"
         before = journal.read_text("utf-8")
-        self.assertEqual([json.loads(one)["attempt"] for one in before.splitlines()], [1, 1])
+        self.assertEqual([record for _, _, record in records_in(journal.parent)][1:], [honest])
         self.assertEqual((await self.results("first-watch"))[2:5], ["1", "13", ""])
 
         await self.hand_in(seat, {**honest, "first-watch 1 lines": "answer 1" + SOLUTION}, a=3)
@@ -108,6 +111,69 @@ class Graded(Case):
         self.assertEqual(row[2], "1")
         self.assertIn("the record was edited", row[4])
         self.assertTrue(journal.read_text("utf-8").startswith(before))
+
+    async def test_a_record_that_a_page_withdraws_before_any_grading_still_counts(self) -> None:
+        seat = await self.come("Anna")
+        await self.hand_in(seat, self.record_of("1", "answer 2" + SOLUTION), a=1)
+        await self.hand_in(seat, {"format": 4}, a=2)
+        self.assertEqual((await self.results("first-watch"))[2], "1")
+
+    async def test_of_two_first_answers_the_better_counts_in_either_order_and_the_teacher_is_told(self) -> None:
+        answers = [self.record_of("1", f"answer {choice}\n") for choice in (1, 2)]
+        for name, order in (("Anna", answers), ("Ben", answers[::-1])):
+            seat = await self.come(name)
+            await self.hand_in(seat, order[0], a=1)
+            await self.hand_in(seat, order[1], b=1)
+        table = await (await self.web.get(f"{self.teacher}/results?lab=first-watch")).json()
+        for row in table[1:]:
+            self.assertEqual(row[2], "1")
+            self.assertIn("differ between two tabs or computers", row[4])
+
+    async def test_a_new_id_keeps_the_work(self) -> None:
+        seat = await self.come("Anna")
+        await self.hand_in(seat, {**self.record_of("1", "answer 1\n"), "student": "Anna (1)"}, a=1)
+        self.assertEqual((await self.results("first-watch"))[2], "1")
+        await self.web.post(f"{self.teacher}/1/id", data="anna@example.org")
+        await self.hand_in(seat, {**self.record_of("1", "answer 1" + SOLUTION), "student": "Anna (1)"}, a=2)
+        self.assertEqual((await self.results("first-watch"))[2], "2")
+
+    async def test_a_student_who_has_done_only_other_labs_is_exported_with_no_points(self) -> None:
+        await self.hand_in(await self.come("Anna"), self.record_of("1", "answer 1\n"), a=1)
+        self.roster.set_id(self.roster.students[0], "a@example.org")
+        self.assertEqual((await self.results("crash-and-cut"))[2:5:2], ["0", ""])
+        for way in ("moodle", "canvas"):
+            made = await (await self.web.post(f"{self.teacher}/back/{way}?lab=crash-and-cut")).json()
+            file = await self.web.get(f"{self.teacher}/{made['file']}")
+            *_, row = csv.reader(io.StringIO((await file.read()).decode()))
+            self.assertLessEqual({"a@example.org", "0"}, set(row), way)
+
+    async def test_code_counts_whether_or_not_a_worse_version_was_checked(self) -> None:
+        starter = files_in(LABS / "21-it-answers/hand-out/python")
+        broken = {**starter, "node.py": "raise SystemExit"}
+        seat = await self.come("Anna")
+        checked = await (await self.web.post(f"{seat}function", json={"lab": "it-answers", "files": broken})).json()
+        self.assertEqual(checked["points"], 0)
+        await self.send(seat, version("program", "python", starter, a=1))
+        command = [ORRERY, "grade", "21", "--class", str(self.roster.folder)]
+        self.assertRegex(subprocess.run(command, capture_output=True, text=True, check=False).stdout, r"Anna +5 of 5")
+        self.assertEqual((await self.results("it-answers"))[2], "5")
+        await self.send(seat, version("program", "python", broken, a=2))
+        self.assertEqual((await (await self.web.get(f"{seat}best?lab=it-answers")).json())["it-answers"]["points"], 5)
+
+    async def test_a_gradebook_of_several_labs_takes_the_best_program_of_each(self) -> None:
+        starter = files_in(LABS / "21-it-answers/hand-out/python")
+        seat = await self.come("Anna")
+        for lab, files in (("it-answers", starter), ("a-leader", {**starter, "node.py": "raise SystemExit"})):
+            await self.web.post(f"{seat}function", json={"lab": lab, "files": files})
+        command = [ORRERY, "grade", "21,22", "--class", str(self.roster.folder)]
+        self.assertRegex(subprocess.run(command, capture_output=True, text=True, check=False).stdout, r"Anna +5 of \d+ +5/5 +0/")
+
+    async def test_the_search_index_has_no_answers(self) -> None:
+        entries = [{"url": url, "text": "secret"} for url in ("book/01.html", "labs/one.html#a", "source/map.html")]
+        (self.folder / "site/search-index.js").write_text(f"globalThis.index = {json.dumps(entries)};\n")
+        await self.start()
+        served = await (await self.web.get(f"{self.teacher}/0/search-index.js")).text()
+        self.assertEqual(served, f"globalThis.index = {json.dumps([entries[0], {**entries[1], 'text': ''}])};\n")
 
     async def test_the_folder_keeps_the_credit_for_any_answer(self) -> None:
         seat = await self.come("Anna")

@@ -1,5 +1,6 @@
 """Tests that the join page offers a browser the students who have joined in it, and no others."""
 
+import re
 import unittest
 
 from living_test import Case
@@ -26,6 +27,22 @@ class Joining(Case):
             self.assertEqual(answer.status, status)
             self.assertIn('value="a&quot;@example.org"', await answer.text())
         self.assertEqual(len(self.roster.students), 1)
+
+    async def test_a_double_click_leads_to_the_one_seat(self):
+        form = {"name": "Student A", "id": "7", "form": re.search(r'name="form" value="(\w+)"', await self.offered())[1]}
+        answers = [await self.web.post(f"/join/{self.roster.door}", data=form, allow_redirects=False) for _ in range(2)]
+        self.assertEqual({one.headers["Location"] for one in answers}, {f"../seat/{self.roster.students[0].key}/"})
+        for other in ({"form": "other"}, {"form": "other", "name": "Student B"}):
+            self.assertEqual((await self.web.post(f"/join/{self.roster.door}", data=form | other)).status, 409)
+        self.assertEqual(len(self.roster.students), 1)
+
+    async def test_only_a_browser_that_knows_the_student_learns_their_new_link(self):
+        await self.come("Student A")
+        for knows in (True, False):
+            self.roster.new_link(self.roster.students[0])
+            await self.web.post(f"/join/{self.roster.door}", data={"renew": self.roster.students[0].key})
+            self.assertEqual("Continue as" in await self.offered(), knows)
+            self.web.session.cookie_jar.clear()
 
     async def test_a_revoked_link_and_another_browser_get_no_offer(self):
         await self.come("Student A")

@@ -174,18 +174,19 @@ class Keeping(Case):
 
 class Guards(Case):
     async def test_a_key_opens_what_is_its_owners_and_nothing_else(self):
-        await self.come("Anna")
+        seat = await self.come("Anna")
         key = self.roster.students[0].key
         for address in (
             f"/class/{key}/1/kept",
             f"/seat/{self.roster.teacher.key}/kept",
             f"/seat/{self.roster.door}/",
-            "/living/../class/class.json",
-            "/living/%2e%2e%2fclass%2fclass.json",
-            "/living//etc/passwd",
-            "/living/%2fetc/passwd",
-            "/living/",
-            "/living/none.js",
+            f"{seat}../class/class.json",
+            f"{seat}%2e%2e%2fclass%2fclass.json",
+            f"{seat}/etc/passwd",
+            f"{seat}%2fetc/passwd",
+            f"{seat}none.js",
+            "/seat/nobody/core.js",
+            "/living/index.html",
         ):
             self.assertEqual((await self.web.get(address)).status, 404, address)
         for address in ("1/link", "1/free", "gather", "0/sync", "1/again"):
@@ -201,7 +202,7 @@ class Guards(Case):
             seat,
             f"{self.teacher}/",
             f"{self.teacher}/1/",
-            "/living/core.js",
+            f"{seat}core.js",
         ):
             answer = await self.web.get(address)
             self.assertEqual(answer.status, 200, address)
@@ -218,7 +219,7 @@ class Guards(Case):
         )
 
     async def test_what_is_packed_stays_packed(self):
-        answer = await self.web.get("/living/orrery.wasm.gz")
+        answer = await self.web.get(f"{await self.come()}orrery.wasm.gz")
         self.assertNotIn("Content-Encoding", answer.headers)
         self.assertEqual(await answer.read(), b"packed")
 
@@ -294,6 +295,33 @@ class Teaching(Case):
             [(one["name"], one["help"]) for one in await self.tiles()],
             [("Ben", "wrong twice"), ("Anna", "")],
         )
+
+    async def test_a_page_that_is_only_left_open_does_not_change_the_tile(self):
+        seat = await self.come("Anna")
+        await self.say(seat, 0, [LAB], shown={**SHOWN, "wrong": 0})
+        await self.say(seat, 1, [], shown={**SHOWN, "wrong": 2})
+        await self.web.post(f"{seat}sync", json={"shown": {"start": True}})
+        self.assertEqual([(one["part"], one["help"]) for one in await self.tiles()], [(2, "wrong twice")])
+
+    async def test_a_broadcast_changes_neither_the_place_nor_the_time_at_it(self):
+        seat = await self.come("Anna")
+        await self.say(seat, 0, [LAB], shown=SHOWN)
+        self.living.notebook(self.roster.students[0]).part_since -= 130
+        await self.say(seat, 1, [], shown={"visits": True})
+        self.assertEqual((await self.tiles())[0]["words"], "at your state")
+        await self.start()
+        self.assertEqual((await self.tiles())[0]["words"], "left at part 2")
+        await self.say(seat, 1, [], shown=SHOWN)
+        self.assertEqual((await self.tiles())[0]["words"], "part 2, 2 min")
+
+    async def test_a_tile_is_done_when_the_records_and_the_code_are(self):
+        seat = await self.come("Anna")
+        await self.say(seat, 0, [LAB], shown={**SHOWN, "name": "voting", "done": [False, False]})
+        await self.send(seat, *({**version("record", "voting", "{}", **{tab: 1}), "done": [tab == "a", tab == "b"]} for tab in "ab"))
+        (tile,) = await self.tiles()
+        self.assertEqual((tile["done"], tile["over"], tile["words"]), ([True, True, False], False, "code, 0 min"))
+        (self.folder / "class/seats/01/functions.json").write_text('{"voting": {"points": 8, "of": 8}}')
+        self.assertEqual((await self.tiles())[0]["words"], "done")
 
     async def test_points_go_to_a_platform(self):
         record = {"format": 2, "first-watch 1 lines": "step\n"}

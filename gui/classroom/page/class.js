@@ -4,7 +4,9 @@ import { made, tile } from "./tile.js";
 const byId = (id) => document.getElementById(id);
 let news = { students: [], freed: [], door: "", own: "", titles: {} };
 let shownResults = null;
-const progress = () => JSON.stringify(news.students.map(({ seat, name, lab, part, done, over }) => [seat, name, lab, part, done, over]));
+const progress = () => JSON.stringify(news.students.map(({ seat, name, lab, part, done, over, code }) => [seat, name, lab, part, done, over, code]));
+const kNoServer = "The classroom server is not responding. This page will update when it is back.";
+const kNoLink = "This link no longer works. Open the teacher's link that the server printed when it started.";
 const titleOf = (lab) => news.titles[lab] ?? lab;
 
 function countWords(students) {
@@ -40,16 +42,17 @@ function show() {
 }
 
 async function look() {
-  news = await (await fetch("news")).json();
+  news = await asked("news");
   show();
   if (shownResults && shownResults.progress !== progress()) await showResults(shownResults.lab);
 }
 
 async function asked(address, options) {
-  const answer = await fetch(address, options);
+  const answer = await fetch(address, options).catch(() => { throw new Error(kNoServer); });
   if (answer.ok) return answer.json();
+  if (answer.status === 404 && address === "news") throw new Error(kNoLink);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-  throw new Error(page.querySelector("p")?.textContent ?? "That didn't work.");
+  throw new Error(page.querySelector("p")?.textContent ?? kNoServer);
 }
 
 const post = (address, body = "") => asked(address, { method: "POST", body });
@@ -127,16 +130,23 @@ byId("freed").addEventListener("click", () => {
 
 // Whoever came in without it has no line in a platform's gradebook.
 function idField(student, name) {
-  const out = made("label", "field", "For grades: e-mail address or student number");
+  const out = made("form");
+  const label = made("label", "field", "For grades: e-mail address or student number");
   const input = made("input");
   input.value = student.id;
   input.maxLength = 60;
-  input.addEventListener("change", () => doing(async () => {
+  const save = async () => {
     const { id } = await post(`${student.seat}/id`, input.value);
     await look();
     return id ? `${name} is now identified as ${id} in grade exports.` : `${name} now has no e-mail address or student number in grade exports.`;
-  }));
-  out.append(input);
+  };
+  out.addEventListener("submit", (event) => {
+    event.preventDefault();
+    byId("sheet").close();
+    doing(save);
+  });
+  label.append(input);
+  out.append(label, made("button", "", "Save the ID"));
   return out;
 }
 
@@ -225,9 +235,14 @@ async function showResults(lab) {
   back.addEventListener("click", () => doing(() => showResults("")));
   const again = made("button", "", `Refresh (as of ${new Date().toLocaleTimeString()})`);
   again.addEventListener("click", () => doing(() => showResults(lab)));
+  const close = made("button", "", "Close");
+  close.addEventListener("click", () => {
+    shownResults = null;
+    place.hidden = true;
+  });
   const platforms = [["html", "Report, with similar records"], ["moodle", "For Moodle"], ["canvas", "For Canvas"], ["feedback", "A page for each student"]];
   const ofLab = lab ? [...platforms.map(([way, words]) => forPlatform(way, words, lab)), back] : [];
-  const parts = [made("h2", "", lab ? `Results of ${titleOf(lab)}` : "Results of all labs"), file, ...ofLab, again, table];
+  const parts = [made("h2", "", lab ? `Results of ${titleOf(lab)}` : "Results of all labs"), file, ...ofLab, again, close, table];
   const wasOpen = [...place.querySelectorAll("details")].map((one) => isRefresh && one.open);
   place.replaceChildren(...parts);
   place.querySelectorAll("details").forEach((one, i) => { one.open = wasOpen[i] ?? false; });
@@ -241,7 +256,6 @@ byId("see-results").addEventListener("click", () => doing(() => {
 }));
 byId("find").addEventListener("input", show);
 
-const kNoServer = "The classroom server is not responding. This page will update when it is back.";
-const keepLooking = () => look().then(() => byId("said").textContent === kNoServer && say(""), () => say(kNoServer));
+const keepLooking = () => look().then(() => byId("said").textContent === kNoServer && say(""), ({ message }) => say(message));
 setInterval(keepLooking, 2000);
 keepLooking();

@@ -63,6 +63,17 @@ std::string converted_function(const course::SubmittedFile& file,
   return file.bytes;
 }
 
+// A class server keeps the best program of each lab, which export_work.py writes to programs/STUDENT/LAB.
+void add_exported_programs(const std::string& exported, course::StudentSubmission& student) {
+  if (student.records.empty()) return;
+  const std::string name = platform::folder_of(student.records.front().path);
+  const std::string folder = text("{}/programs/{}", exported, name);
+  for (const std::string& lab : platform::names_in(folder)) {
+    student.programs.push_back(
+        {.path = text("{}{}/start", name, lab), .folder = folder + lab, .lab = lab});
+  }
+}
+
 // The server's own code selects each student's work, so that the grades equal those on the teacher's page.
 Result<course::Download> classroom_download(const std::string& folder,
                                             const std::vector<course::Lab>& labs,
@@ -85,12 +96,13 @@ Result<course::Download> classroom_download(const std::string& folder,
   if (!exporter) return fail(exporter.error());
   if (exporter->wait() != 0)
     return fail(Errc::Io, folder + ": cannot read this classroom's folder");
-  auto download = course::read_download(submissions->folder(), expected);
+  auto download = course::read_download(submissions->folder() + "/students", expected);
   if (!download) return download;
   download->scratch.emplace_back(submissions);
   for (course::StudentSubmission& student : download->students) {
     for (course::SubmittedFile& file : student.functions)
       file.bytes = converted_function(file, labs);
+    add_exported_programs(submissions->folder(), student);
   }
   return download;
 }

@@ -82,7 +82,10 @@ StudentSubmission CourseSubmission::for_lab(const Lab& lab) const {
     std::ranges::copy_if(all_->functions, std::back_inserter(out.functions),
                          [&](const SubmittedFile& file) { return implements(file, *task); });
   }
-  if (raft_grader::find_stage(lab.number) != nullptr) out.programs = all_->programs;
+  if (raft_grader::find_stage(lab.number) == nullptr) return out;
+  std::ranges::copy_if(
+      all_->programs, std::back_inserter(out.programs),
+      [&](const SubmittedProgram& one) { return one.lab.empty() || one.lab == lab.name; });
   return out;
 }
 

@@ -21,8 +21,9 @@ struct SubmittedFile {
 
 // A Raft node, for labs 21 to 28.
 struct SubmittedProgram {
-  std::string path;    // of its `start` file, within the submission
-  std::string folder;  // on disk
+  std::string path;      // of its `start` file, within the submission
+  std::string folder;    // on disk
+  std::string lab = {};  // the only lab in which it counts; empty = all
 };
 
 inline constexpr const char* kAbsentRemark =

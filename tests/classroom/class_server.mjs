@@ -23,8 +23,8 @@ export async function end({ server }, signal) {
 }
 
 // Joins the class as a student. `seat` is the student's link, or empty if the name was refused.
-export async function come(door, name) {
-  const answer = await fetch(door, { method: 'POST', body: new URLSearchParams({ name }), redirect: 'manual' });
+export async function come(door, name, id = '') {
+  const answer = await fetch(door, { method: 'POST', body: new URLSearchParams({ name, id }), redirect: 'manual' });
   return { status: answer.status, seat: answer.status === 303 ? new URL(answer.headers.get('location'), door).href : '' };
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // Plays random histories of tabs, computers, outages, reloads, old records, new links, freed seats, broadcasts and full storage
 // against the web app's store, its core and a class server. No history may lose a student's points or code, or give them another's.
+// The student's page, Results, the exports and `orrery grade` must give the same points, and never fewer than before.
 //   use: random_histories.mjs SITE ORRERY [COUNT [FIRST SEED]]
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -19,28 +20,47 @@ const folder = mkdtempSync(join(tmpdir(), 'orrery-histories-'));
 const ask = await startCore(site);
 const post = async (address, body = '') => (await fetch(address, { method: 'POST', body })).json();
 
-// Returns the record after this part was done in a lab that was opened from `record`.
-function solve(record, part) {
+// Visits a part in a lab that was opened from `record`. Returns the new record, and whether the lab took the answer.
+function visit(record, part, answer, solves) {
   let { lab } = ask('lab', { do: 'open', lab: kLab, record, part });
-  while (!lab.task) ({ lab } = ask('lab', lab.question && !('answered' in lab.question) ? { do: 'answer', words: '0' } : { do: 'on' }));
-  ask('execute', { line: `put ${kParts[part]} 1` });
+  while (!lab.question && !lab.task) ({ lab } = ask('lab', { do: 'on' }));
+  const isAsked = Boolean(lab.question) && !('answered' in lab.question);
+  if (isAsked) ({ lab } = ask('lab', { do: 'answer', words: answer }));
+  while (solves && !lab.task) ({ lab } = ask('lab', { do: 'on' }));
+  if (solves) ask('execute', { line: `put ${kParts[part]} 1` });
   const { text } = ask('lab', { do: 'record' }).lab;
   ask('lab', { do: 'leave' });
-  return text;
+  return { text, isAsked };
 }
 
-function pointsOf(record) {
-  ask('lab', { do: 'open', lab: kLab, record });
-  const { points } = ask('lab', { do: 'grade' }).lab;
-  ask('lab', { do: 'leave' });
-  return points;
+const solve = (record, part) => visit(record, part, '0', true).text;
+
+// The terminal records a hint before the question, so a first answer need not be in the first attempt.
+function withIdleAttempt(record, part) {
+  const idle = `# Lab: ${kLab}\n# Part ${part + 1}\n# Worlds:\nhint\n`;
+  return ask('combine', { records: [record, idle], lab: kLab }).text;
 }
+
+const knownPoints = new Map();
+
+function pointsOf(record) {
+  const unnamed = record.replaceAll(/"[^"]*@[^"]*"/g, '');
+  if (!knownPoints.has(unnamed)) {
+    ask('lab', { do: 'open', lab: kLab, record });
+    knownPoints.set(unnamed, ask('lab', { do: 'grade' }).lab.points);
+    ask('lab', { do: 'leave' });
+  }
+  return knownPoints.get(unnamed);
+}
+
+const orders = (all) => (all.length < 2 ? [all] : all.flatMap((one, i) => orders(all.toSpliced(i, 1)).map((rest) => [one, ...rest])));
+const resultsOf = async (lesson) => (await fetch(`${lesson.teacher}results?lab=${kLab}`)).json();
 
 class History {
   // `lesson`: the class, or null.
   constructor(seed, lesson) {
     Object.assign(this, { seed, lesson, state: seed * 7919, name: `Student ${seed}`, link: '', tabs: [], log: [], isOut: false,
-      solved: new Set(), edits: [], savedRecords: [], downloads: [], computers: [new Computer(), new Computer()] });
+      solved: new Set(), answered: new Set(), states: [], earned: new Map(), results: 0, edits: [], savedRecords: [], downloads: [], computers: [new Computer(), new Computer()] });
   }
 
   below(limit) {
@@ -53,7 +73,23 @@ class History {
   }
 
   get points() {
-    return [...this.solved].reduce((sum, part) => sum + 2 ** (part + 1), 0);
+    return [...this.solved].reduce((sum, part) => sum + 2 ** (part + 1) - 1, this.answered.size);
+  }
+
+  get id() {
+    return `s${this.seed}@example.org`;
+  }
+
+  // Half of the answers are wrong. One earns its point unless the tab has seen an earlier one.
+  async work(tab, solves) {
+    const [part, answer] = [this.below(kParts.length), this.pick(['0', '5'])];
+    const knowsAnswer = Object.entries(JSON.parse(tab.opened)).some(([key, lines]) => key.startsWith(`${kLab} ${part + 1} lines`) && lines.includes('answer'));
+    const { text, isAsked } = visit(tab.opened, part, answer, solves);
+    assert.equal(isAsked, !knowsAnswer, 'a question is asked only once');
+    if (isAsked && answer === '0') this.answered.add(part);
+    if (solves) this.solved.add(part);
+    this.states.push(tab.opened = text);
+    await tab.records.add(kLab, text);
   }
 
   async openTab(computer) {
@@ -89,11 +125,9 @@ class History {
   }
 
   events = {
-    solve: async (tab, part = this.below(kParts.length)) => {
-      tab.opened = solve(tab.opened, part);
-      await tab.records.add(kLab, tab.opened);
-      this.solved.add(part);
-    },
+    solve: (tab) => this.work(tab, true),
+    answer: (tab) => this.work(tab, false),
+    lookAround: (tab) => { tab.opened = withIdleAttempt(tab.opened, this.below(kParts.length)); },
     edit: (tab) => {
       this.edits.push(`<edit ${this.edits.length}>`);
       tab.program.save({ 'node.py': (tab.program.value?.['node.py'] ?? '') + this.edits.at(-1) });
@@ -116,6 +150,11 @@ class History {
   classEvents = {
     sync: (tab) => tab.sync(this.isOut ? 'request' : this.pick(['', '', 'answer'])),
     syncAll: async () => { for (const tab of this.tabs) await this.classEvents.sync(tab); },
+    results: async () => {
+      const points = Number((await resultsOf(this.lesson)).find((row) => row[1] === this.name)[2]);
+      assert(points >= this.results, `Results has gone from ${this.results} to ${points} points`);
+      this.results = points;
+    },
     outage: () => { this.isOut = !this.isOut; },
     newLink: () => this.changeLink('link', 'new'),
     freeSeat: async () => {
@@ -137,9 +176,9 @@ class History {
   };
 
   async play() {
-    if (this.lesson) Object.assign(this, { link: (await come(this.lesson.door, this.name)).seat, seat: ++this.lesson.seats });
+    if (this.lesson) Object.assign(this, { link: (await come(this.lesson.door, this.name, this.id)).seat, seat: ++this.lesson.seats });
     const events = { ...this.events, ...this.lesson ? this.classEvents : {} };
-    const names = [...Object.keys(events), 'solve', 'edit', 'edit', 'newTab'];
+    const names = [...Object.keys(events), 'solve', 'answer', 'answer', 'edit', 'edit', 'newTab'];
     await this.openTab(this.computers[0]);
     while (this.log.length < kEvents) {
       const [name, tab] = [this.pick(names), this.pick(this.tabs)];
@@ -148,14 +187,21 @@ class History {
       await events[name](tab);
       const after = tab.work.current('record', kLab).map(({ value }) => value).join();
       for (const key of kParts) assert(!before.includes(`put ${key}`) || after.includes(`put ${key}`), `the tab has lost the part with the key ${key}`);
+      if (after === before) continue;
+      const points = pointsOf(await tab.records.text(kLab));
+      assert(points >= (this.earned.get(tab) ?? 0), `the tab has gone from ${this.earned.get(tab)} to ${points} points`);
+      this.earned.set(tab, points);
     }
     await this.comeBack();
+    const combined = orders(this.states.slice(-4)).map((order) => order.reduce((all, one) => ask('combine', { records: [all, one] }).text, ''));
+    assert.equal(new Set(combined).size, 1, 'the order of arrival matters');
   }
 
   // The student opens their page on each computer. Without a class, they carry the files to the first one.
   async comeBack() {
     for (const tab of [...this.tabs]) this.closeTab(tab);
     for (const computer of this.computers) computer.isFull = false;
+    if (this.below(2)) this.computers.reverse();
     const away = await this.openTab(this.computers[1]);
     await away.sync();
     const home = await this.openTab(this.computers[0]);
@@ -168,6 +214,7 @@ class History {
     const code = [...last.work.allOf('program'), ...files.filter(({ kind }) => kind === 'program')].map(({ value }) => value['node.py']).join();
     for (const edit of this.edits) assert(code.includes(edit), `${edit} is lost`);
     assert.doesNotMatch(code, /someone else/);
+    assert(this.points >= this.results);
     if (this.lesson) assert.deepEqual(home.work.unsent, []);
   }
 }
@@ -206,8 +253,13 @@ async function inClass(seeds, name) {
     await end(lesson, 'SIGKILL');
     checkGrades(histories, name);
     lesson = await start();
-    const table = await (await fetch(`${lesson.teacher}results?lab=${kLab}`)).json();
+    const table = await resultsOf(lesson);
     for (const one of histories) assert.equal(Number(table.find((row) => row[1] === one.name)[2]), one.points, `the teacher's page for ${one.name}`);
+    for (const [way, column] of [['moodle', 2], ['canvas', 5]]) {
+      const { file } = await post(`${lesson.teacher}back/${way}?lab=${kLab}`);
+      const rows = (await (await fetch(lesson.teacher + file)).text()).split('\r\n');
+      for (const one of histories) assert.equal(Number(rows.find((row) => row.includes(`"${one.id}"`))?.split(',')[column]), one.points, `${way} for ${one.name}`);
+    }
   } finally {
     await end(lesson, 'SIGTERM');
   }

@@ -2,6 +2,7 @@
 // Checks in real browsers that two tabs, a second computer, a broadcast and full storage cost a student nothing.
 //   use: two_places.mjs BROWSER SITE ORRERY [FOLDER FOR PICTURES]      BROWSER is Chromium or Firefox
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -153,6 +154,103 @@ test('a tab follows the program that another one edits, and versions written ind
   await openEditor();
   await page.click('#code-versions button', 'Open the version');
   assert.match(await code(), /^# ours\n# first/);
+});
+
+const openEarlier = (words) => page.ask(`(() => { const menu = document.querySelector('#earlier-versions');
+  menu.selectedIndex = [...menu.options].findIndex((one) => one.text.includes(${JSON.stringify(words)}));
+  menu.dispatchEvent(new Event('change')); })()`);
+
+test("two tabs that each set the other's version aside lose neither", async () => {
+  const address = `${server.address}index.html#lab=it-answers`;
+  await page.go(address);
+  await openEditor();
+  await freeze();
+  const [toFirst, toSecond] = await openTab(address);
+  await openEditor();
+  await edit('# second\n');
+  await toFirst();
+  await edit('# first\n');
+  await thaw();
+  await shows('#code-versions', 'Each version is kept');
+  await freeze();
+  await toSecond();
+  await page.click('#code-versions button', 'Move it');
+  await toFirst();
+  await page.click('#code-versions button', 'Move it');
+  await page.reload();
+  const starts = (await page.ask(storedOf('program'))).map(({ value }) => value['node.py'].split('\n')[0]);
+  assert.deepEqual(starts.sort(), ['# first', '# second']);
+});
+
+test('a deleted program comes back, and so does the one file that is handed in', async () => {
+  await page.go(`${server.address}index.html#lab=it-answers`);
+  while (!await page.ask('Boolean(document.querySelector(".choices button:enabled"))')) await page.click('#continue');
+  await page.click('.choices button');
+  await openEditor();
+  const starter = await code();
+  await edit('# mine\n');
+  await page.ask(`${kEditor}.setValue('x')`);
+  await page.reload();
+  await openEditor();
+  await openEarlier('Starter code');
+  assert.equal(await code(), starter);
+  await openEarlier('before a deletion');
+  assert.equal(await code(), `# mine\n${starter}`);
+  await picture('earlier-versions');
+  await page.click('#sheet header button');
+
+  await page.click('#guide .links button', 'Your points');
+  await shows('#hand-in', 'download it-answers.zip');
+  assert.equal((await page.text('#sheet')).includes('has not promised to keep it'), !await page.ask('navigator.storage.persisted()'));
+  await picture('hand-in');
+  await page.click('#sheet button', 'Download submission');
+  const zip = join(page.folder, 'it-answers.zip');
+  await page.until(() => existsSync(zip) && readFileSync(zip).length > 0);
+  const graded = JSON.parse(spawnSync(resolve(program), ['grade', '21', zip, '--json'], { encoding: 'utf8' }).stdout);
+  assert.deepEqual([graded.of, graded.parts.at(-1).points], [8, 5]);
+
+  second = await openBrowser();
+  await second.go(`${server.address}index.html`);
+  await second.ask(`(() => { const event = new Event('drop');
+    event.dataTransfer = { files: [new File([Uint8Array.from(${JSON.stringify([...readFileSync(zip)])})], 'renamed.zip')] };
+    return document.dispatchEvent(event); })()`);
+  await second.click('#program-offer button', 'Write your program');
+  await second.until(`document.querySelector(".CodeMirror") && ${kEditor}.getValue().startsWith('# mine')`);
+  assert.match((await second.ask(storedOf('record')))[0].value, /answer/);
+});
+
+test("a reload returns to the tab's own attempt", async () => {
+  await openOwnLab();
+  await solve(1);
+  const [toFirst] = await openTab(`${server.address}index.html#lab=keys`);
+  await page.click('#guide-parts button', 'Part 1');
+  await page.clickUntil('Boolean(document.querySelector("#goal .conditions"))', '#continue');
+  await shows('#goal', 'already completed');
+  await page.type('put other 1');
+  await page.until(`${storedOf('record')}.some(({ value }) => value.includes('put other'))`);
+  await toFirst();
+  await page.reload();
+  await shows('#goal', 'Task complete');
+});
+
+test('a line that is being typed survives a change in another tab', async () => {
+  await page.go(`${server.address}index.html`);
+  await page.explore();
+  await page.type('put first 1');
+  await page.until(`${storedOf('draft')}.length === 1`);
+  await page.click('#panel-scenario .things button', 'put first');
+  await page.click('#panel-scenario .things button', 'Insert a line below');
+  await page.until('document.activeElement.matches(".view-field")');
+  await page.driver.insert('put typed');
+  const [toFirst] = await openTab(`${server.address}index.html`);
+  await page.click('#reopen');
+  await page.type('put second 2');
+  await page.until(`${storedOf('draft')}.some(({ value }) => value.text.includes('put second'))`);
+  await toFirst();
+  await shows('#draft-bar', 'has newer work');
+  assert.equal(await page.ask('document.querySelector(".view-field.draft:not([hidden])").value'), 'put typed');
+  await page.click('#draft-bar button', 'Show it');
+  await page.find('#panel-scenario .things button', 'put second');
 });
 
 test("a stale tab and an old file take nothing from a lab's record", async () => {
@@ -353,6 +451,7 @@ for (const flag of ['--no-graded', '--graded']) {
     assert.match(sent, /put c/);
     assert.doesNotMatch(sent, /answer|"record"/);
     await page.type('put b 1');
+    assert.doesNotMatch(await page.ask('document.querySelector("#run").innerText'), /Your points/);
     await page.click('#visit-bar button', 'Back to mine');
     await page.until('/you are here/.test(document.querySelector("#guide-parts button")?.title)');
     await page.type('put a mine');

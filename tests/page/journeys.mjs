@@ -230,7 +230,7 @@ async function firstLab() {
     await page.click('#continue');
   }
   await page.click('#continue', 'See your points');
-  await see('#sheet', /12 of 13 points/, /Part 2.*2 of 3.*Part 3/, /Save your record/);
+  await see('#sheet', /12 of 13 points/, /Part 2.*2 of 3.*Part 3/, /Download submission/);
 }
 
 const journeys = { election, explore, lostDelete, corruption, requests, book, bookOnPhone, firstLab };

@@ -95,7 +95,7 @@ async function doFirstLab(page) {
   for (const part of kParts) await doPart(page, part);
   await page.click('#continue', 'See your points');
   assert.match(await page.text('#sheet h2'), /^13 of 13 points/);
-  await page.click('#sheet button', 'Save your record');
+  await page.click('#sheet button', 'Download submission');
   const record = join(page.folder, 'first-watch.json');
   await page.until(() => existsSync(record));
   const grade = execFileSync(resolve(orrery), ['grade', 'first-watch', record, '--json'], { encoding: 'utf8' });

@@ -97,7 +97,12 @@ class Seat {
     this.desk = new FunctionDesk(this);
     this.memberDesk = new MemberDesk(this);
     this.follow();
-    await this.resume(page.work.noted('open') ?? {});
+    if (location.hash.length > 1) await this.followLink();
+    else await this.resume(page.tab.take('open') ?? page.work.noted('open') ?? {});
+    addEventListener('hashchange', () => location.hash.length > 1 && this.followLink());
+    await new UnownedWork(page).begin();
+    // The editor must open during an outage too.
+    Editor.load(this.core).catch(() => {});
     page.run.addEventListener('stand', () => this.soon());
     page.work.addEventListener('saved', () => this.soon());
     addEventListener('pagehide', () => navigator.sendBeacon(new URL('sync', location.href), JSON.stringify(this.message())));
@@ -105,6 +110,12 @@ class Seat {
     document.addEventListener('visibilitychange', () => this.tell());
     page.guide.handIn = () => this.handIn();
     this.soon();
+  }
+
+  // From the book or the list of labs. The address then becomes the student's link again, to which a reload returns.
+  async followLink() {
+    await new Router(this.page).restore();
+    history.replaceState(null, '', location.href.split('#')[0]);
   }
 
   // To the lab or the run that was open last, on any computer.
@@ -120,6 +131,7 @@ class Seat {
     const { guide, documents, work } = this.page;
     if (this.isVisiting || this.page.run.pending) return;
     const open = this.isAtStart ? {} : guide.lab ? { lab: guide.name } : { draft: documents.drafts.keyOfRun(documents.current.id) };
+    this.page.tab.note('open', open);
     // A page that is only left open must not undo what another one has noted since.
     if (JSON.stringify(open) !== this.notedOpen) work.note('open', open);
     this.notedOpen = JSON.stringify(open);

@@ -178,7 +178,17 @@ class Drafts {
       copy.save({ name: run.name, text });
       if (copy.base !== base) this.page.run.tell('drafted');
     } else if (Drafts.haveSameWork(text, newer.value.text)) copy.checkOut(newer);
-    else if (run.current && !at('run').hidden && !document.hidden && !this.page.run.pending) await this.follow(run, newer);
+    else if (!run.current || at('run').hidden || document.hidden || this.page.run.pending) return;
+    else if (!Drafts.isTyping && this.page.scenario.editedRun !== run.id) await this.follow(run, newer);
+    else {
+      this.tell(this.stateOf(run.id), 'newer', `${run.name} has newer work from another tab or computer.`,
+        ['Show it', () => copy.newer && this.follow(run, copy.newer)]);
+    }
+  }
+
+  /** Opening another version would drop a line that is not entered yet, as it drops what Undo can take back. */
+  static get isTyping() {
+    return Boolean(document.querySelector('.view-field.draft:not([hidden]), #form[open]'));
   }
 
   /**

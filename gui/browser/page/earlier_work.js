@@ -1,6 +1,6 @@
 // Loads what releases up to 0.4.5 kept in the browser's one entry "orrery" into the work store.
 /// <reference path="./globals.d.ts" />
-/* global Core, Kept, kLanguages, kNoteWriter, LabRecords, WorkingCopy */
+/* global Core, Kept, kLanguages, kNoteWriter, WorkingCopy */
 /* exported EarlierWork */
 'use strict';
 
@@ -65,7 +65,8 @@ const EarlierWork = {
       if (entry.link !== link) continue;
       const { record = {}, run, chapter, from, lines } = entry.work;
       const text = JSON.stringify(record);
-      const versions = LabRecords.labsIn(text).map((lab) => version('record', lab, text));
+      const labs = new Set(Object.keys(record).flatMap((key) => key.match(/^(.+) \d+ lines$/)?.[1] ?? []));
+      const versions = [...labs].map((lab) => version('record', lab, text));
       if (run) versions.push(version('draft', `unsent-${tab}`, { name: 'Your cluster', text: run }));
       const before = from === 0 ? [] : work.current('draft', `chapter-${chapter}`)[0]?.value.lines?.slice(0, from);
       if (before && lines.length) versions.push(version('draft', `unsent-lines-${tab}`, { name: 'Your cluster', lines: [...before, ...lines] }, Date.now()));

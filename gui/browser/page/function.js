@@ -6,12 +6,13 @@ class FunctionDesk {
   constructor(seat) {
     Object.assign(this, { seat, page: seat.page, answer: null, task: new TaskText(seat.page.run.core) });
     this.versions = new CodeVersions(this.page.work, () => this.editor?.place.offsetParent && this.showVersion());
-    const { guide } = this.page;
+    const { page, page: { guide } } = this;
     const { handOut, codePoints } = guide;
     guide.codePoints = async () => {
-      seat.kept.best = await Class.ask('best').catch(() => seat.kept.best);
+      await seat.upload.flushed(() => seat.tell());
+      seat.kept.best = await page.run.wait(Class.ask(`best?lab=${encodeURIComponent(guide.name)}`).catch(() => null)) ?? seat.kept.best;
       const best = seat.kept.best[guide.name];
-      if (best) return { ...best, note: 'The best version that you have checked counts.' };
+      if (best) return { ...best, note: 'Your best version counts: the one in the editor, or an earlier one that was checked.' };
       const unchecked = await codePoints.call(guide);
       return unchecked && { ...unchecked, note: 'This lab also has points for code. Write it and press Check it.' };
     };
@@ -41,9 +42,15 @@ class FunctionDesk {
     if (!file) return void run.complain('This lab has no function that the classroom server can check.');
     const given = await run.core.ask('file', { path: `${guide.folder}/hand-out/${file}` });
     const written = () => ({ code: this.editor.text });
-    this.editor = new Editor(file, this.versions.open('function', lab)?.code ?? given.text, () => this.versions.save({ file, ...written() }));
+    this.file = file;
+    this.editor = new Editor(file, this.versions.open('function', lab, { file, code: given.text }).code, () => this.versions.save(this.value));
     this.openDesk(`Lab ${guide.lab.number}: ${file}`, lab, written, this.editor.place);
     this.editor.begin();
+  }
+
+  // The code as its versions have it.
+  get value() {
+    return { file: this.file, code: this.editor.text };
   }
 
   showVersion() {
@@ -54,18 +61,20 @@ class FunctionDesk {
   openDesk(title, lab, written, ...inner) {
     const said = make('div', { role: 'status' });
     const check = make('button', { type: 'button', className: 'first', onclick: () => this.check(lab, written, said, check) }, 'Check it');
-    this.task.openBeside(title, ...inner, ...this.versions.places, make('p', {}, check), said);
+    this.task.openBeside(title, ...inner, ...this.versions.places, make('p', {}, check, ' ', this.versions.menu), said);
     if (this.answer?.lab === lab) this.show(this.answer, said);
   }
 
   async check(lab, written, said, button) {
-    const code = structuredClone(written());
+    const [code, value] = structuredClone([written(), this.value]);
+    const [{ history }, { number }] = [this.versions, this.page.guide];
     button.disabled = true;
     said.replaceChildren('Compiling and testing. This takes a few seconds.');
     try {
       this.answer = { ...await Class.ask('function', { lab, ...code }), lab };
       const { trouble, points, of } = this.answer;
       if (!trouble && points > (this.seat.kept.best[lab]?.points ?? -1)) this.seat.kept.best[lab] = { points, of };
+      if (!trouble) history.keepIfBest(value, number, { points, of });
       this.show(this.answer, said);
     } catch (error) {
       said.replaceChildren(`Your code was not checked. ${error.message}`);
@@ -73,11 +82,13 @@ class FunctionDesk {
     button.disabled = false;
   }
 
-  show({ trouble, points, of, lost, printed, plays }, said) {
-    if (trouble) return said.replaceChildren(make('pre', {}, trouble));
+  show({ lab, trouble, points, of, lost, printed, plays }, said) {
+    const best = this.seat.kept.best[lab];
+    const kept = best?.points > (points ?? 0) ? [make('p', {}, `You keep the ${best.points} of ${best.of} points of your best version. Earlier versions can bring it back.`)] : [];
+    if (trouble) return said.replaceChildren(...kept, make('pre', {}, trouble));
     const rows = lost.map((one) => make('li', {}, make('b', {}, `${one.rule}. `), one.why, ' ', one.run && plays
       ? make('button', { type: 'button', className: 'link', onclick: () => this.see(one) }, `Replay the failure: ${one.steps} step${one.steps === 1 ? '' : 's'}`) : ''));
-    return said.replaceChildren(make('h3', {}, `${points} of ${of} points`), make('ol', {}, ...rows),
+    return said.replaceChildren(make('h3', {}, `${points} of ${of} points`), ...kept, make('ol', {}, ...rows),
       ...(printed ? [make('p', {}, 'It printed:'), make('pre', {}, printed)] : []));
   }
 

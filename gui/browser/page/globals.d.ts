@@ -3,6 +3,7 @@
 /// <reference path="./armed_crashes.js" />
 /// <reference path="./bugs.js" />
 /// <reference path="./documents.js" />
+/// <reference path="./code_history.js" />
 /// <reference path="./code_versions.js" />
 /// <reference path="./drafts.js" />
 /// <reference path="./kept_journal.js" />
@@ -25,6 +26,8 @@
 /// <reference path="./program_sheet.js" />
 /// <reference path="./program_store.js" />
 /// <reference path="./router.js" />
+/// <reference path="./earlier_work.js" />
+/// <reference path="./submission.js" />
 /// <reference path="./lab_text.js" />
 /// <reference path="./task_text.js" />
 /// <reference path="./toolbar.js" />
@@ -160,6 +163,9 @@ interface PageApi {
   visit: Visit;
   work: WorkStore;
   records: LabRecords;
+  submission: Submission;
+  openRecord(lab: { name: string }, text: string): Promise<boolean>;
+  beginLab(lab: { name: string }): Promise<boolean>;
   leaveVisit(): Promise<void>;
   toolbar: Toolbar;
   itemMenu: ItemMenu;

@@ -3,8 +3,8 @@
 'use strict';
 
 class Guide {
-  constructor(run, draft, host, help, { visit, work, records }) {
-    Object.assign(this, { run, draft, host, visit, work, records, lab: null, number: 0, name: '', way: [], runId: null, turn: 0 });
+  constructor(run, draft, host, help, { visit, work, records, tab, submission, workWarning }) {
+    Object.assign(this, { run, draft, host, visit, work, records, tab, submission, workWarning, lab: null, number: 0, name: '', way: [], runId: null, turn: 0 });
     this.panel = host.add(new Panel({ name: 'lab', title: 'Lab', help }, at('guide')));
     run.addEventListener('view', () => this.showStrip());
     at('to-guide').onclick = () => host.reveal('lab');
@@ -48,8 +48,10 @@ class Guide {
   }
 
   // Opens the lab where it was left. With `isAnew`, or the first time, it opens at the first part that is not done.
-  async open({ name }, { isAnew = false, part = isAnew ? undefined : this.place(name)?.part } = {}) {
-    const resume = isAnew ? undefined : this.placeIn(name, part);
+  async open({ name }, { isAnew = false, part: wanted } = {}) {
+    const reloaded = wanted === undefined ? this.tab.take(`place ${name}`) : undefined;
+    const part = wanted ?? (isAnew ? undefined : (reloaded ?? this.place(name))?.part);
+    const resume = isAnew ? undefined : reloaded ?? this.placeIn(name, part);
     const left = isAnew || this.place(name) ? undefined : this.work.noted(`left ${name}`);
     this.outdated.delete(name);
     const record = await this.run.wait(this.records.text(name));
@@ -139,6 +141,7 @@ class Guide {
     const here = JSON.stringify([name, over, place]);
     if (here === this.notedPlace) return;
     this.notedPlace = here;
+    this.tab.note(`place ${name}`, over ? null : place);
     this.work.note(`place ${name}`, over ? null : place);
     this.work.note(`place ${name} ${part}`, place);
   }
@@ -354,7 +357,8 @@ class Guide {
     const { controls } = this.lab;
     const showSolution = () => confirm(`Show the solution? ${controls.solution_note}`) && this.tell({ do: 'show' });
     return make('div', { className: 'links' }, Guide.link(controls.show_solution, showSolution), Guide.link(controls.skip_task, () => this.tell({ do: 'on' })),
-      Guide.link('Lab text', () => this.showText()), Guide.link('Your points', () => this.showPoints()), Guide.link('Save your record', () => this.saveRecord()));
+      Guide.link('Lab text', () => this.showText()), Guide.link(this.hasPoints && 'Your points', () => this.showPoints()),
+      Guide.link(!this.visit.isActive && 'Download submission', () => this.downloadSubmission()));
   }
 
   showContinue() {
@@ -365,16 +369,21 @@ class Guide {
 
   // -- what it comes to
 
-  async saveRecord() {
-    if (this.visit.isActive) return this.run.complain('This run is not yours, so it has no record to save.');
-    const text = await this.keep();
-    if (text) return Files.save(`${this.name}.json`, text);
-    return this.run.complain('There is nothing to save yet: answer a question, or do a task.');
+  // A student's record that is only viewed has points too, but the teacher's run has none.
+  get hasPoints() {
+    return !this.visit.isActive || this.visit.host === 'student';
+  }
+
+  async downloadSubmission() {
+    await this.keep();
+    return this.submission.download(this.lab);
   }
 
   async showPoints() {
+    if (!this.hasPoints) return this.run.complain('This run is not yours, so it has no points. Choose Back to mine to see yours.');
+    const isOwn = !this.visit.isActive;
     const grade = await this.run.lab({ do: 'grade' });
-    if (!grade) return;
+    if (!grade) return undefined;
     const lost = ({ why, step }, part) => make('li', {}, ...Words.line(why), step
       ? make('button', { type: 'button', className: 'link', onclick: () => at('sheet').close() || this.tell({ do: 'review', part, step }) }, `Step ${step}`) : '');
     const count = (points) => `${points} point${points === 1 ? '' : 's'}`;
@@ -387,16 +396,16 @@ class Guide {
       make('ul', {}, ...withheld(one), ...one.lost.map((point) => lost(point, i)))));
     const total = (of) => grade.parts.reduce((sum, one) => sum + of(one), 0);
     const awaiting = total((one) => one.awaiting);
-    const code = await this.codePoints();
+    const code = isOwn ? await this.codePoints() : null;
     if (code) parts.push(make('section', {}, make('h3', {}, 'Your code', make('span', { className: 'points' }, code.of ? `${code.points} of ${code.of}` : 'not graded')), make('p', {}, code.note)));
-    openSheet(`${grade.points + (code?.points ?? 0)} of ${total(most) + (code?.of ?? 0)} points${awaiting ? `, and ${awaiting} more awaiting grading` : ''}`,
-      ...parts, ...this.handIn(), ...await this.afterwards());
+    return openSheet(`${grade.points + (code?.points ?? 0)} of ${total(most) + (code?.of ?? 0)} points${awaiting ? `, and ${awaiting} more awaiting grading` : ''}`,
+      ...parts, ...isOwn ? [...await this.handIn(), ...await this.afterwards()] : []);
   }
 
   // How the work gets to the teacher. A class replaces this, because its server has the record.
-  handIn() {
-    return [make('p', {}, 'To hand in this lab, save the record of your work and submit that file.'),
-      make('button', { type: 'button', className: 'first', onclick: () => this.saveRecord() }, 'Save your record')];
+  async handIn() {
+    const { evictionNote } = this.workWarning;
+    return [...await this.submission.offer(this.lab, () => this.downloadSubmission()), evictionNote ? make('p', { className: 'label' }, evictionNote) : ''];
   }
 
   // The points for the lab's programming task; null = it has none. A class replaces this, because its server compiles code.
@@ -419,7 +428,7 @@ class Guide {
   // What its text has behind the parts: a function to write, or more to try.
   async afterwards() {
     const { text } = await this.run.core.ask('file', { path: `${this.folder}/lab.md` });
-    const sections = text.split(/^(?=## )/m);
+    const sections = text.replace(/^#.*/gm, (heading) => heading.replace(/[^\S\r]/g, ' ')).split(/^(?=## )/m);
     const last = sections.findLastIndex((one) => this.lab.parts.some(({ name }) => name && one.split('\n')[0].trim().endsWith(name)));
     return [...LabText.page(sections.slice(last + 1).join('')), ...await this.handOut(text)];
   }

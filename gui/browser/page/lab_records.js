@@ -20,14 +20,6 @@ class LabRecords {
   }
 
   /**
-   * The names of the labs in which a JSON record has attempts.
-   * @param {string} text
-   */
-  static labsIn(text) {
-    return [...new Set(Object.keys(JSON.parse(text)).flatMap((key) => key.match(/^(.+) \d+ lines$/)?.[1] ?? []))];
-  }
-
-  /**
    * A damaged version is left alone, so that it neither blocks the lab nor is lost.
    * @param {string} lab
    */
@@ -41,17 +33,17 @@ class LabRecords {
 
   /**
    * @param {string} lab
-   * @param {string[]} records All of them are this student's.
-   * @returns {Promise<string>}
+   * @param {Version[]} versions
+   * @param {{own?: string, file?: string}} [more] Another record of this student's, or one from elsewhere.
+   * @returns {Promise<{text: string, labs: string[], done?: boolean[], refused?: string}>}
    */
-  async combine(lab, records) {
-    const student = this.student || records.map((one) => JSON.parse(one).student).filter(Boolean).sort()[0];
-    return (await this.core.ask('combine', { records, lab, student })).text;
+  combine(lab, versions, { own = '', file } = {}) {
+    return this.core.ask('combine', { records: [...versions.map(({ value }) => value), own], file, lab, student: this.student });
   }
 
   /** @param {string} lab */
   async text(lab) {
-    return this.combine(lab, (await this.versionsOf(lab)).map(({ value }) => value));
+    return (await this.combine(lab, await this.versionsOf(lab))).text;
   }
 
   /** The records of all labs that were begun, by name. */
@@ -68,13 +60,13 @@ class LabRecords {
    */
   async add(lab, added) {
     const parents = await this.versionsOf(lab);
-    const value = await this.combine(lab, [...parents.map((one) => one.value), added || '{}']);
-    if (!LabRecords.labsIn(value).length) return '';
+    const { text: value, labs, done } = await this.combine(lab, parents, { own: added });
+    if (!labs.length) return '';
     // Saving an equal record would make two tabs answer each other without end.
     if (parents.some((one) => one.value === value)) return value;
     // Another call has saved meanwhile, and this version does not have what that one added.
     if (this.work.current('record', lab).some((one) => !parents.includes(one) && this.isReadable.get(one) !== false)) return this.add(lab, value);
-    const version = Versions.successor({ kind: 'record', name: lab, writer: this.writer, value }, parents);
+    const version = { ...Versions.successor({ kind: 'record', name: lab, writer: this.writer, value }, parents), done };
     this.isReadable.set(version, true);
     this.work.add(version);
     return value;
@@ -86,13 +78,10 @@ class LabRecords {
    * @returns {Promise<string>} The other student's ID, or an empty string.
    */
   async addFile(file) {
-    /** @type {{text: string}} */
-    const { text } = await this.core.ask('combine', { records: [file] });
-    const { student } = JSON.parse(text);
-    const labs = LabRecords.labsIn(text);
-    for (const lab of student ? labs : []) {
-      const own = JSON.parse(await this.text(lab)).student;
-      if (own && own !== student) return student;
+    /** @type {{text: string, student: string, labs: string[]}} */
+    const { text, student, labs } = await this.core.ask('combine', { records: [], file });
+    for (const lab of labs) {
+      if ((await this.combine(lab, await this.versionsOf(lab), { file })).refused) return student;
     }
     for (const lab of labs) await this.add(lab, text);
     return '';

@@ -19,13 +19,15 @@ class MemberDesk extends FunctionDesk {
   }
 
   openLanguage(lab, language) {
-    Object.assign(this, { lab, language, files: this.versions.open('program', language) ?? { ...this.seat.kept.languages[language] } });
+    Object.assign(this, { lab, language, files: this.versions.open('program', language, this.seat.kept.languages[language]) });
     this.showFile();
   }
 
   save() {
     this.versions.save(this.files);
     this.page.work.note('language', this.language);
+    // The server grades the program in this lab even if the student has done nothing else in it.
+    this.page.work.note(`code ${this.lab}`, true);
   }
 
   showVersion() {
@@ -67,11 +69,15 @@ class MemberDesk extends FunctionDesk {
       // The editor cannot delete a file, so one that the server refuses would block every later check.
       const problem = await Class.ask('vet', { files: { ...this.files, ...uploaded } }).then(() => '', ({ message }) => message);
       if (problem) return void refusal.replaceChildren(`The files were not uploaded. ${problem}`);
-      Object.assign(this.files, uploaded);
+      this.versions.restore({ ...this.files, ...uploaded });
       this.save();
       this.showFile(Object.keys(uploaded)[0]);
     };
     return make('label', {}, 'Upload files ', make('input', { type: 'file', multiple: true, onchange: take }));
+  }
+
+  get value() {
+    return this.files;
   }
 
   beginOf(usual) {

@@ -10,6 +10,8 @@ class Page {
     this.run = run;
     this.work = work;
     this.records = new LabRecords(work, core, student);
+    this.tab = new TabMemory(work.prefix);
+    this.submission = new Submission(this);
     this.visit = new Visit(this);
     this.workWarning = new WorkWarning(work);
     this.menu = new Menu(at('menu'));
@@ -53,11 +55,21 @@ class Page {
 
   listen() {
     this.run.addEventListener('trouble', ({ detail }) => { at('trouble').textContent = at('run').hidden ? detail : ''; });
+    this.run.addEventListener('trouble', ({ detail }) => Page.complainInDialog(detail));
     document.addEventListener('dragover', (event) => event.preventDefault());
     document.addEventListener('drop', (event) => {
       event.preventDefault();
       if (event.dataTransfer.files[0]) this.load(event.dataTransfer.files[0]);
     });
+  }
+
+  // An open dialog covers the page's own places for errors.
+  static complainInDialog(words) {
+    at('dialog-trouble')?.remove();
+    const place = document.querySelector('dialog[open] > :is(.text, form)');
+    if (!words || !place) return;
+    place.prepend(make('p', { id: 'dialog-trouble', className: 'bad', role: 'alert' }, words));
+    at('dialog-trouble').scrollIntoView({ block: 'center' });
   }
 
   listenToKeys() {
@@ -181,6 +193,7 @@ class Page {
   async load(file) {
     await this.leaveVisit();
     const isZip = await file.slice(0, 2).text() === 'PK';
+    if (isZip && await this.submission.open(file)) return undefined;
     const text = isZip ? 'PK' : await Files.read(file).catch((error) => void this.run.complain(error.message));
     if (text === undefined) return undefined;
     if (OwnLabs.isLab(text)) {
@@ -219,7 +232,7 @@ class Page {
     if (inClass) await Class.begin(page, inClass); // class.js, which a class's server adds
     else if (shared) await page.enter(async () => await shared.open() && page.documents.rename(shared.title), 'overview').then(() => shared.isLecture && page.toolbar.switchTo('lecture'));
     else if (Beside.isThere()) new Beside(page).begin();
-    else await (page.router = new Router(page)).restore();
+    else await (page.router = new Router(page)).followHistory().restore();
     document.body.dataset.ready = 'yes';
   }
 }

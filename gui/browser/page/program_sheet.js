@@ -1,6 +1,6 @@
 // The sheet in which a student writes a Raft program, grades it, opens its failures in the debugger and downloads it.
 /// <reference path="./globals.d.ts" />
-/* global at, Editor, Files, Kept, kLanguages, kRaftLabs, make, ProgramStore, TaskText, zipOf */
+/* global at, Editor, Files, Kept, kLanguages, kRaftLabs, make, ProgramStore, Submission, TaskText */
 /* exported ProgramSheet */
 'use strict';
 
@@ -134,7 +134,8 @@ class ProgramSheet {
       sheetChoice('Language', Object.entries(kLanguages), store.language, (language) => this.open(language)),
       sheetChoice('File', Object.keys(store.files).map((one) => [one]), name, (other) => this.show(other)),
       sheetButton('Run a cluster', () => this.runCluster()), sheetButton('Upload files', () => upload.click()), upload,
-      sheetButton('Download submission', () => this.download()), this.warning);
+      sheetButton('Download submission', () => this.page.submission.download({ name: this.labName, number: this.lab }, store.files)),
+      store.versions.menu, this.warning);
     const onkeydown = (/** @type {KeyboardEvent} */ event) => {
       event.stopPropagation(); // the debugger's keys are not for this sheet
       if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;
@@ -160,6 +161,8 @@ class ProgramSheet {
   showVersion() {
     const { editor, store: { files } } = this;
     this.isInstalled = false;
+    // The points on screen were those of the other version.
+    this.showHelp();
     if (!editor?.place.offsetParent) return;
     const listed = [...at('sheet').querySelectorAll('select[aria-label=File] option')].map((one) => one.textContent);
     if (String(listed) === String(Object.keys(files))) editor.text = files[this.file];
@@ -168,14 +171,20 @@ class ProgramSheet {
 
   /**
    * Returns the texts by file name, or nothing if a file is unfit or the user declines to replace one.
-   * @param {File[]} files
+   * @param {File[]} chosen A submission among them stands for its code.
    * @param {Record<string, string>} existing
    * @param {(problem: string) => unknown} fail
    */
-  static async readUpload(files, existing, fail) {
+  static async readUpload(chosen, existing, fail) {
+    /** @type {(file: File) => Promise<File[]>} */
+    const unpack = async (file) => {
+      const code = Object.entries(file.name.endsWith('.zip') ? (await Submission.read(file).catch(() => ({ code: {} }))).code : {});
+      return code.length ? code.map(([name, text]) => new File([text], name)) : [file];
+    };
+    const files = (await Promise.all(chosen.map(unpack))).flat();
     const texts = await Promise.all(files.map((file) => (file.size > kLargestUpload ? '\0' : Files.read(file).catch(() => '\0'))));
     const unfit = files.find((_, i) => texts[i].includes('\0'));
-    if (unfit) return void fail(`${unfit.name} is not a text file in UTF-8, or has more than 1 MB. Upload source files, such as node.py; unpack a zip file first.`);
+    if (unfit) return void fail(`${unfit.name} is not a text file in UTF-8, or has more than 1 MB. Upload source files, such as node.py, or a submission that you have downloaded.`);
     const replaced = files.map(({ name }) => name).filter((name) => Object.hasOwn(existing, name));
     if (replaced.length && !confirm(`Replace ${replaced.join(', ')}?`)) return undefined;
     return Object.fromEntries(files.map(({ name }, i) => [name, texts[i]]));
@@ -185,14 +194,9 @@ class ProgramSheet {
   async upload(files) {
     const uploaded = await ProgramSheet.readUpload(files, this.store.files, (problem) => this.fail(problem));
     if (!uploaded) return undefined;
-    for (const [name, text] of Object.entries(uploaded)) this.write(name, text);
-    return this.show(files.find(({ name }) => name !== 'start')?.name);
-  }
-
-  async download() {
-    const name = this.labName;
-    const record = await this.page.records.add(name, '');
-    Files.save(`${name}.zip`, zipOf({ ...this.store.files, ...record ? { [`${name}.json`]: record } : {} }));
+    this.store.versions.restore({ ...this.store.files, ...uploaded });
+    this.store.save();
+    return this.show(Object.keys(uploaded).find((name) => name !== 'start'));
   }
 
   /** @param {unknown} error */

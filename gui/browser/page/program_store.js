@@ -53,7 +53,7 @@ class ProgramStore {
     const wanted = language ?? (this.language || this.work.noted('language'));
     const chosen = wanted in kLanguages ? wanted : await this.whyNoPython() ? 'javascript' : 'python';
     const starter = await this.starter(chosen);
-    this.files = this.versions.open('program', chosen) ?? starter;
+    this.files = this.versions.open('program', chosen, starter);
     this.language = chosen;
   }
 
@@ -109,7 +109,7 @@ class ProgramStore {
    * @returns {Promise<ProgramGrade>}
    */
   async grade(lab, onProgress) {
-    const { command, versionId } = this;
+    const { command, versionId, versions: { history } } = this;
     const program = await this.program(lab === kRaftLabs.first ? kHashSeeds : 1);
     await ProgramStore.checkSyntax(program.files);
     const grader = this.grader ??= Object.assign(Core.ofPage(), { onHang: (/** @type {string} */ why) => this.stop(why) });
@@ -118,6 +118,7 @@ class ProgramStore {
       const [, grade] = await Promise.all([grader.install(program), grader.ask('grade_program', { lab, command })]);
       if (grade.refused) throw new Error(grade.refused.replace(/ The run is back.*/, ''));
       this.work.note(`points ${lab}`, { points: grade.points, of: grade.of, version: versionId });
+      history?.keepIfBest(program.files, lab, grade);
       return grade;
     } catch (error) {
       this.stop();

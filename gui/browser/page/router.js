@@ -22,9 +22,14 @@ class Router {
     this.origins = new Map();
     /** @type {Promise<void>} */
     this.restored = Promise.resolve();
-    for (const name of ['stand', 'layout', 'drafted']) page.run.addEventListener(name, () => this.updateSoon());
+  }
+
+  /** Without this, the router only opens what the address says. */
+  followHistory() {
+    for (const name of ['stand', 'layout', 'drafted']) this.page.run.addEventListener(name, () => this.updateSoon());
     addEventListener('popstate', () => this.restore());
     addEventListener('beforeunload', () => this.cancelUpdate());
+    return this;
   }
 
   /** The page whose figure or example the current run continues. */

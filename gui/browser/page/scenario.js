@@ -22,6 +22,8 @@ class Scenario {
     });
     this.isAdvancing = false;
     this.isApplying = false;
+    /** @type {number | null} The run in which the user has last deleted a line. */
+    this.editedRun = null;
     /** Of the moves of a drag that arrive during an action, only the last one matters. */
     this.nextMove = '';
     run.addEventListener('stand', () => this.follow(run.stand.scenario));
@@ -49,6 +51,7 @@ class Scenario {
     this.nextMove = this.isApplying && / drag .*over/.test(action) ? action : '';
     if (this.nextMove) return undefined;
     this.isApplying = true;
+    if (action.startsWith('scenario delete')) this.editedRun = this.page.documents.current.id;
     /** @type {{script?: string, has_form: boolean} | null} */
     const answer = await run.wait(run.core.ask('scenario_action', { action }));
     if (answer?.script) await Why.copy(answer.script, 'Copy the scenario');

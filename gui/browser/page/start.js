@@ -70,6 +70,7 @@ class Start {
     const last = this.lastLab;
     const next = last && this.page.guide.place(last.name);
     if (last) at('next-lab').textContent = `Continue: ${last.title}${next ? `, part ${next.part + 1}` : ''}`;
+    at('storage-note').textContent = this.page.workWarning.evictionNote;
     const drafts = this.page.documents.drafts.all.length;
     at('reopen').hidden = drafts === 0;
     Object.assign(at('drafts'), { hidden: drafts < 2, textContent: `${drafts} unsaved runs` });
@@ -145,7 +146,7 @@ class Start {
     const path = `labs/${String(lab.number).padStart(2, '0')}-${lab.name}/lab.md`;
     const { text } = await this.run.core.ask('file', { path });
     const [, amount, unit] = text.match(/(?:About|The lab takes about) (\d+(?: to \d+)?) (min|h)/) ?? [];
-    const parts = (text.match(/^## Part \d+/gm) ?? []).length;
+    const parts = (text.match(/^##\sPart\s\d+/gm) ?? []).length;
     const { done } = lab;
     const count = done.filter(Boolean).length;
     const marks = Array.from({ length: parts }, (_, i) => make('i', { className: done[i] ? 'done' : '' }));

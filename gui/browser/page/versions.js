@@ -6,12 +6,13 @@
 
 /**
  * @typedef {object} Version
- * @property {'record' | 'draft' | 'program' | 'function' | 'lab' | 'note'} kind
+ * @property {'record' | 'draft' | 'program' | 'function' | 'earlier' | 'lab' | 'note'} kind
  * @property {string} name Which one of that kind, such as the lab or the language.
  * @property {string} writer Each writer's versions are made from one another.
  * @property {Record<string, number>} clock For each writer, the last of its versions that went into this one.
  * @property {number} time
  * @property {any} value Null if the user has deleted the work.
+ * @property {boolean[]} [done] Of a record: the lab's parts that are done in it, for the teacher's page.
  */
 
 class Versions {

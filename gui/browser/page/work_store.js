@@ -119,9 +119,14 @@ class WorkStore extends EventTarget {
     return this.confirmed.has(version) || this.stored.has(this.prefix + Versions.keyOf(version));
   }
 
+  /** @param {Version} version Notes and earlier versions of code are only conveniences. */
+  static isWork({ kind, value }) {
+    return kind !== 'note' && kind !== 'earlier' && value !== null;
+  }
+
   /** The work that closing this tab would lose. */
   get unsafe() {
-    return this.versions.all.filter((one) => one.kind !== 'note' && one.value !== null && !this.isSafe(one));
+    return this.versions.all.filter((one) => WorkStore.isWork(one) && !this.isSafe(one));
   }
 
   get unsent() {

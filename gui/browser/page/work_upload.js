@@ -34,6 +34,16 @@ class WorkUpload {
     return this.waiting.length > 0;
   }
 
+  /**
+   * Resolves when the server has all the work, or cannot be reached.
+   * @param {() => Promise<unknown>} tell Sends the next message, unless one is under way.
+   */
+  async flushed(tell) {
+    for (const end = Date.now() + kSlowServerMillis; this.isBehind && !this.work.uploadTrouble && Date.now() < end;) {
+      await Promise.all([tell(), new Promise((resolve) => { setTimeout(resolve, 50); })]);
+    }
+  }
+
   message() {
     let total = 0;
     const work = this.waiting.filter(({ size }, i) => (total += size) <= kLongestUpload || i === 0).map(({ version }) => version);

@@ -45,6 +45,14 @@ class WorkingCopy {
     work.add(this.base);
   }
 
+  /** @param {Version} rival This copy replaces it, without a change. Two tabs that do so to each other's both keep their own. */
+  supersede(rival) {
+    const { work, kind, name, writer, base } = this;
+    if (!base) return;
+    this.base = Versions.successor({ kind, name, writer, value: base.value }, [base, rival]);
+    work.add(this.base);
+  }
+
   /** The version that someone else has made from this one. */
   get newer() {
     const current = this.work.current(this.kind, this.name);

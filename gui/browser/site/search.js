@@ -81,7 +81,8 @@ async function showSearchResults() {
  * @param {boolean} hasPages
  */
 async function showDefinitions(name, hasPages) {
-  if (!/^[\w:]{4,}$/.test(name)) return;
+  // A graded class does not serve the source.
+  if (!/^[\w:]{4,}$/.test(name) || 'withholdsSource' in document.documentElement.dataset) return;
   const places = await definitionsOf(name).catch(() => []);
   if (places.length === 0 || searchBox.value.trim() !== name) return;
   const links = places.map(definitionLink);

@@ -225,8 +225,8 @@ PartGrade interim_grade(LabProgress& course, const RequiredConditions& condition
 
 struct ReplayedTask {
   PartGrade at_end;
-  // The best score after an earlier line, up to the first `show me`. A longer version of an attempt replaces the shorter
-  // one in the record, so it must not earn less.
+  // The best score after an earlier line, up to the first `show me`. A longer version of an attempt replaces the
+  // shorter one in the record, so it must not earn less.
   PartGrade earlier;
 
   void note(PartGrade so_far) {

@@ -20,10 +20,13 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 constexpr int kSignWidth = 60;
+// The labs in which students write a Raft program.
+constexpr int kFirstProgramLab = 21;
+constexpr int kLastProgramLab = 28;
 
 // The window has no editor, so a lab's code is in a file that only the student can name.
 QString where_record_was_saved(const OpenLab& lab, const QString& file) {
-  const bool has_program = lab.text.contains(u"orrery grade %1 -- "_s.arg(lab.number));
+  const bool has_program = lab.number >= kFirstProgramLab && lab.number <= kLastProgramLab;
   const QString code = has_program ? u"DIRECTORY"_s : files_to_write(q(lab.source)).value(0);
   if (code.isEmpty()) return phrase("Your work was saved in %1. Submit that file.").arg(file);
   const QString command =

@@ -1,5 +1,6 @@
 """Does a lab in the terminal as docs/guides/labs.md says, and hands in the work."""
 
+import re
 import shutil
 import zipfile
 from pathlib import Path
@@ -88,3 +89,11 @@ def test_a_no_break_space_in_a_heading_keeps_the_title(orrery, tmp_path, heading
     folder = shutil.copytree(Path(__file__).parents[1] / "classroom/short_lab", tmp_path / "labs/91-keys")
     (folder / "lab.md").write_text(f"# Lab 91: Keys\n\n{heading}\n", "utf-8")
     assert "Part 1: 0 of 2  The title\n" in orrery("grade", 91, status=1)
+
+
+def test_a_class_of_the_previous_release_keeps_its_points_and_gets_back_a_lost_one(orrery, tmp_path):
+    classroom = Path(__file__).parents[1] / "classroom"
+    shutil.copytree(classroom / "short_lab", tmp_path / "labs/91-keys")
+    table = orrery("grade", 91, "--class", classroom / "stored/first-answers/class")
+    for name in ("Right answer arrives last", "Right answer arrives first", "Outage"):
+        assert re.search(rf"^{name} +2 of 14 ", table, re.MULTILINE), table

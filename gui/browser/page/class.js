@@ -92,7 +92,7 @@ class Seat {
 
   async begin() {
     const { page } = this;
-    EarlierWork.loadUnsent(page.work, location.pathname);
+    EarlierWork.loadUnsent(page.work, new URL('./', location.href).pathname);
     await EarlierWork.replayChapters(page.work);
     this.desk = new FunctionDesk(this);
     this.memberDesk = new MemberDesk(this);

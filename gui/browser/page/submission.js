@@ -101,7 +101,8 @@ class Submission {
     const { page, page: { run } } = this;
     /** @type {{code: Record<string, string>, record: string}} */
     const { code, record } = await Submission.read(zip).catch(() => ({ code: {}, record: '' }));
-    if ('scenario.crank' in code) return false;
+    const hasWork = record || Object.keys(code).some((name) => name === 'start' || name.endsWith('.cc'));
+    if (!hasWork || 'scenario.crank' in code) return false;
     /** @type {{labs: LabName[]}} */
     const { labs } = await run.core.ask('labs');
     const name = record.match(/"(\S+) \d+ tried":/)?.[1] ?? zip.name;

@@ -135,7 +135,8 @@ Result<void> write_submission(const course::Lab& lab, const course::LabRecord& r
   const std::string name = lab.record_name() + ".json";
   std::erase_if(*files, [&](const auto& one) { return one.first == name; });
   files->emplace_back(name, course::to_json(*all));
-  return course::write_files(to, *files);
+  return course::FolderOrZip::named(to).and_then(
+      [&](const auto& zip) { return zip.write(*files); });
 }
 
 bool has_record(const std::string& folder, const course::Lab& lab) {

@@ -66,7 +66,7 @@ bool reaches(const sim::World& world, std::uint32_t leader, std::uint32_t follow
 
 // Whether a command without a deadline can get no further until a fault is repaired. It first gets as long as a member
 // takes to report a timeout, and a client to notice a dead connection.
-bool is_stranded(const sim::World& world, const client::Client& client, std::uint64_t number) {
+bool awaits_repair(const sim::World& world, const client::Client& client, std::uint64_t number) {
   const client::Call& call = *client.calls().find(number);
   if (call.has_deadline || call.program != 0) return false;
   if (world.now() < call.invoked + client::kSilenceLimit.value()) return false;
@@ -84,7 +84,7 @@ bool is_stranded(const sim::World& world, const client::Client& client, std::uin
 Reason open_call(const sim::World& world) {
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [call, is_open] : client->open_calls()) {
-      if (is_stranded(world, *client, call)) continue;
+      if (awaits_repair(world, *client, call)) continue;
       return text("c{} is waiting for the response to `{}`", no, client->calls().find(call)->line);
     }
   }

@@ -65,6 +65,7 @@ class RecipeCallers {
     callers.ask(rpc::AuthRequest(rpc::AuthEnableRequest{}));
     const CallId login =
         callers.ask(rpc::AuthRequest(rpc::AuthenticateRequest{.name = "root", .password = "pw"}));
+    callers.pass(seconds(1));
     const auto response = get<rpc::Response>(callers.responses_to(login).at(0).what);
     token = get<rpc::AuthenticateResponse>(get<rpc::AuthResponse>(response)).token;
   }

@@ -26,7 +26,7 @@ Result<void> check_call(Context& context, HandlerLane& handler) {
   if (const auto served = check_learner(context, handler); !served) return served;
   const auto valid = validate_call(context, handler.request);
   if (!context.has_correction(Correction::ValidationPrecedesAuthentication) && !valid)
-    return old_refusal(context, handler, valid.error());
+    return old_invalid_call(context, handler, valid.error());
   if (!valid) return valid;
   if (const auto identified = identify(context, handler); !identified) return identified;
   return may_call(context, handler.user, handler.request);

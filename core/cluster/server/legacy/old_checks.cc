@@ -4,7 +4,7 @@
 
 namespace orrery::server {
 
-Result<void> old_refusal(Context& context, HandlerLane& handler, const Error& why_invalid) {
+Result<void> old_invalid_call(Context& context, HandlerLane& handler, const Error& why_invalid) {
   if (const auto identified = identify(context, handler); !identified) return identified;
   return fail(why_invalid);
 }

@@ -7,6 +7,6 @@
 namespace orrery::server {
 
 // Before ValidationPrecedesAuthentication, a bad token was reported ahead of an invalid request.
-Result<void> old_refusal(Context& context, HandlerLane& handler, const Error& why_invalid);
+Result<void> old_invalid_call(Context& context, HandlerLane& handler, const Error& why_invalid);
 
 }  // namespace orrery::server

@@ -43,7 +43,7 @@ orrery_library(scene SOURCES
   views/debugger_lists.cc base/picture_svg.cc
   views/side_by_side_view.cc views/what_happened.cc timeline/run_comparison.cc
   scenario/text_flow.cc scenario/outcomes_view.cc scenario/scenario_view.cc
-  why/answer_column.cc why/question_box.cc why/story_table.cc why/why_model.cc why/why_topic.cc why/why_view.cc
+  why/answer_column.cc why/answer_picture.cc why/question_box.cc why/story_table.cc why/why_model.cc why/why_topic.cc why/why_view.cc
   requests/auth_axis.cc requests/auth_subject.cc requests/auth_view.cc requests/events_view.cc requests/leases_view.cc
   requests/request_facts.cc requests/request_rows.cc requests/request_trace_view.cc requests/transaction_view.cc
   diagram/band_places.cc

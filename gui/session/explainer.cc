@@ -186,6 +186,7 @@ void Explainer::take_answer() {
 void Explainer::list_links() {
   model_.answer.links = chain_;
   const explain::Story* story = model_.shown_story();
+  if (model_.shows_details) model_.answer.links = explain::all_facts(model_.answer);
   if (story == nullptr) return;
   model_.answer.links.clear();
   for (const explain::StoryRow& row : story->rows) model_.answer.links.push_back(row.link);

@@ -86,8 +86,8 @@ def test_why_names_the_partition_behind_a_failed_put(orrery):
 def test_why_names_the_next_holder_of_a_lock_whose_lease_has_expired(orrery):
     contenders = "settle\nlock m --ttl=2 --name a &\nrun 1s\nlock m --ttl=60 --name b --client c2 &\nrun 1s\n"
     before, after = orrery("console", typed=contenders + "why key m\npause a\nrun 6s\nwhy key m\n").split("Why is m")[1:]
-    assert "c1's program a has the oldest key" in before
-    assert "c2's program b has the oldest key" in after
+    assert "oldest key under m/ is the key of c1's program a" in before
+    assert "oldest key under m/ is the key of c2's program b" in after
 
 
 @pytest.mark.parametrize("interpreter", ["python3", sys.executable])

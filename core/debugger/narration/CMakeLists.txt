@@ -1,7 +1,7 @@
 orrery_library(narration
   SOURCES
     branch_summary.cc entry_durability.cc message_summary.cc key_and_entry_format.cc narration.cc recent_sentences.cc step_context.cc
-    evidence.cc evidence_text.cc granted_leases.cc plain_names.cc
+    evidence.cc fact.cc evidence_text.cc granted_leases.cc plain_names.cc
     step_granularity.cc sentences/background_work.cc sentences/client_decisions.cc sentences/clients.cc
     sentences/elections.cc
     sentences/external_nodes.cc sentences/network_links.cc sentences/log_replication.cc sentences/ready_and_apply_loops.cc

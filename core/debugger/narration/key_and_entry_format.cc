@@ -106,12 +106,14 @@ std::string found_text(const rpc::RangeRequest& request, const rpc::RangeRespons
     return text("{} = {}, revision {}", shown_key(pair.key), shown(pair.value), pair.mod_revision);
   }
   const auto count = static_cast<std::uint64_t>(response.count);
+  // The header has the store's revision, even for a read of an older one.
+  const std::int64_t revision = request.revision > 0 ? request.revision : response.header.revision;
   // The count ignores a limit and the revision filters.
   if (response.kvs.size() != count) {
     return text("{} and a count of {}, as of revision {}", count_text(response.kvs.size(), "key"),
-                count, response.header.revision);
+                count, revision);
   }
-  return text("{}, as of revision {}", count_text(count, "key"), response.header.revision);
+  return text("{}, as of revision {}", count_text(count, "key"), revision);
 }
 
 std::string describe_change(const sim::World& world, const raftpb::Entry& entry) {

@@ -45,6 +45,7 @@ class SentenceValues {
 
   void clear();
 
+  const auto& all() const { return values_; }
   About& about() { return about_; }
   const About& about() const { return about_; }
 

@@ -1,25 +1,11 @@
 #include "replay/margin_text.h"
 
 #include <algorithm>
-#include <array>
 
-#include "base/json_string.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
-#include "base/utf8.h"
 
 namespace orrery::explain {
-namespace {
-
-std::string bounds_json(const VariedLine& varied, const MarginBounds& bounds) {
-  const auto line_json = [&](std::int64_t amount) {
-    return amount == 0 ? "null" : json_string(valid_utf8(varied.with(amount)));
-  };
-  return text(R"("seed":{},"survived":{},"not_survived":{})", bounds.seed,
-              line_json(bounds.survived), line_json(bounds.not_survived));
-}
-
-}  // namespace
 
 std::string margin_text(const Margin& margin) {
   const VariedLine& varied = margin.varied;
@@ -45,25 +31,6 @@ std::string margin_text(const Margin& margin) {
   return text(
       "{} Over this run and {} more with other random timeouts, the limit lies between {} and {}.",
       out, margin.other_seeds.size(), amount(all.survived), amount(all.not_survived));
-}
-
-std::string margins_json(const std::vector<Margin>& margins) {
-  constexpr std::array kQuantities{"period", "delay", "rate", "clock", "clock"};
-  std::vector<std::string> all;
-  for (const Margin& one : margins) {
-    std::vector<std::string> left_out;
-    for (const std::string& label : one.left_out) left_out.push_back(json_string(label));
-    std::vector<std::string> seeds;
-    for (const MarginBounds& other : one.other_seeds)
-      seeds.push_back("{" + bounds_json(one.varied, other) + "}");
-    all.push_back(text(
-        R"({{"line":{},"command":{},"quantity":"{}","left_out":[{}],{},"other_seeds":[{}],"sentence":{}}})",
-        json_string(one.line.label), json_string(valid_utf8(one.line.text)),
-        kQuantities.at(static_cast<std::size_t>(one.varied.quantity)), joined(left_out, ","),
-        bounds_json(one.varied, one.bounds), joined(seeds, ","),
-        json_string(valid_utf8(margin_text(one)))));
-  }
-  return "[" + joined(all, ",") + "]";
 }
 
 }  // namespace orrery::explain

@@ -1,5 +1,5 @@
-// WhyAnswer is the answer to Why?. Its first view is a sentence or two, what the replays showed, the story of how the
-// run differs from one without a cause, and one remedy. The links, the notes and the other remedies are its details.
+// WhyAnswer is the answer to Why?: the outcome, the few facts that led to it, and the verdicts of the replays with one
+// remedy. Further facts, the notes and the other remedies are its details.
 //   in: answer_format.cc
 #pragma once
 
@@ -19,7 +19,7 @@
 
 namespace orrery::explain {
 
-inline constexpr std::size_t kMaxLinks = 7;
+inline constexpr std::size_t kMaxLinks = 8;
 
 // The first state that differs from the same run with the fix.
 struct StateDifference {
@@ -70,27 +70,8 @@ struct TestedFault {
 };
 
 struct StoryEvent {
-  enum class Kind : std::uint8_t {
-    Fault,
-    Repair,
-    FaultyLine,
-    Elected,
-    Deposed,  // by a higher term
-    Sent,
-    Stuck,     // a request waits in vain
-    Decision,  // of a client
-    Served,    // a member that is behind serves a read
-    TookEffect,
-    Ended,
-    Disconnected,
-    Resumed,
-    Received,
-    Renewed,
-    Extended,  // a new leader restarts a lease's TTL
-    Expired,
-    Acquired,
-    Result,
-  };
+  using Kind = FactGroup;
+
   Kind kind = Kind::Result;
   std::size_t step = 0;  // of its own run
   Nanos time = {};
@@ -113,8 +94,9 @@ struct StoryRow {
 
 // The difference between the run and one replay. The last row has the two results.
 struct Story {
-  std::vector<StoryRow> rows;
-  Counterfactual other;  // its command is empty if it lacks several faults
+  std::vector<StoryRow> rows = {};
+  Counterfactual other = {};              // its command is empty if it lacks several faults
+  std::vector<WhyLink> other_facts = {};  // that led to its result; their steps are its own
 
   friend bool operator==(const Story&, const Story&) = default;
 };
@@ -129,7 +111,8 @@ struct WhyAnswer {
   std::vector<std::string> verdicts;  // what the replays showed, beyond what `sentence` says
   std::vector<Story> stories;         // one for each cause, the latest first
 
-  std::vector<WhyLink> links;  // in the order of their steps
+  std::vector<WhyLink> links;    // in the order of their steps
+  std::vector<WhyLink> details;  // the facts for which the links have no room
   std::vector<NonCause> non_causes;
   // Whole sentences below the links: "Not a cause: ...", "Either of these is enough: ...", what was left untested.
   std::vector<std::string> notes;
@@ -152,12 +135,14 @@ std::string_view to_text(LinkRole role);
 const Remedy* best_remedy(const WhyAnswer& answer);
 // "4.2 s". It has more digits if the story is over within a second.
 std::string time_in(const Story& story, Nanos time);
+// The same for a row's event of the other run. It is empty if the row's own time is that of the other run too.
+std::string other_run_time(const Story& story, const StoryRow& row);
+// The links and the details together, in the order of their steps.
+std::vector<WhyLink> all_facts(const WhyAnswer& answer);
 // The first view, as the console prints it.
 std::string to_brief_text(const WhyAnswer& answer);
 // The same with all details.
 std::string to_text(const WhyAnswer& answer);
-// One JSON object; docs/reference/why.md lists its keys.
-std::string to_json(const WhyAnswer& answer);
 // A report for an issue or a chat. `script` reproduces the run.
 std::string to_markdown(const WhyAnswer& answer, std::string_view script);
 

@@ -14,6 +14,7 @@
 #include "narration/plain_names.h"
 #include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
+#include "why/fact_choice.h"
 #include "why/program_failure.h"
 #include "why/short_answer.h"
 #include "why/step_link.h"
@@ -42,6 +43,7 @@ struct WeightedLink {
   LinkWeight weight = LinkWeight::Background;
 };
 
+constexpr std::size_t kMaxChainLinks = 7;
 constexpr std::size_t kMaxTriggerLinks = 4;
 constexpr std::size_t kMaxSetupLinks = 2;
 
@@ -107,7 +109,7 @@ class ChainBuilder {
     if (findings_.faulty) add_faulty_line(*findings_.faulty);
     add_outcome();
     add_triggers();
-    if (findings_.effect && links_.size() < kMaxLinks - 1)
+    if (findings_.effect && links_.size() < kMaxChainLinks - 1)
       add(*findings_.effect, LinkWeight::Violation);
     add_commands();
     add_untested_links();
@@ -146,7 +148,6 @@ class ChainBuilder {
   }
 
   void add_outcome() {
-    if (findings_.violations.empty()) return add(untested_.links.back(), LinkWeight::Essential);
     if (!is_own_raft()) return add_ending();
     // The few handlers of program_failure.h take the place of the faulty line.
     for (const WhyLink& one : untested_.links) add(one, LinkWeight::Essential);
@@ -237,7 +238,9 @@ class ChainBuilder {
     for (const TestedTrigger& one : all.subspan(shared)) add(link_of(one, role), weight);
   }
 
-  std::size_t free_links() const { return kMaxLinks - std::min(kMaxLinks - 1, links_.size()); }
+  std::size_t free_links() const {
+    return kMaxChainLinks - std::min(kMaxChainLinks - 1, links_.size());
+  }
 
   void add_triggers() {
     // A tested command should keep one link.
@@ -315,15 +318,9 @@ class ChainBuilder {
 
   void add_untested_links() {
     // For a violation with a faulty line, they only lead to the step at which it was noticed.
-    const bool is_background = findings_.faulty && !findings_.violations.empty();
+    const bool is_background = findings_.faulty.has_value();
     for (const WhyLink& one : std::span(untested_.links).first(untested_.links.size() - 1)) {
-      const bool is_rule = one.role == LinkRole::Rule && one.step != faulty_step();
-      // A fault's own step can also be the one that decides, as when a crash ends a handler.
-      const bool follows_fault =
-          is_rule && std::ranges::any_of(untested_.links, [&](const WhyLink& other) {
-            return other.step == one.step && other.role == LinkRole::Trigger;
-          });
-      if ((was_tested(one.step) && !follows_fault) || (has_link_at(one.step) && !is_rule)) continue;
+      if (was_tested(one.step) || has_link_at(one.step)) continue;
       if (is_background && !is_useful_background(one)) continue;
       const LinkWeight weight =
           is_of_crashed_member(one) ? LinkWeight::OfCrashed : LinkWeight::Mechanics;
@@ -334,7 +331,7 @@ class ChainBuilder {
   // A crash does its damage through what the member finds when it starts again. Returns the step of that restart, if
   // this step is a crash and the restart comes before the violation.
   std::optional<std::size_t> restart_after(std::size_t step) const {
-    const std::size_t end = findings_.violations.empty() ? 0 : findings_.violations.back().step;
+    const std::size_t end = findings_.violations.back().step;
     const sim::Action action = timeline_.action_before(step);
     for (const auto* crash = get_if<sim::Crash>(&action); crash != nullptr && step <= end; ++step) {
       const sim::Action later = timeline_.action_before(step);
@@ -366,7 +363,7 @@ class ChainBuilder {
   }
 
   std::vector<WhyLink> trimmed() {
-    while (links_.size() > kMaxLinks) {
+    while (links_.size() > kMaxChainLinks) {
       links_.erase(std::ranges::min_element(links_, {}, [](const WeightedLink& one) {
         return std::pair(one.weight, one.link.step);
       }));
@@ -421,6 +418,7 @@ void use_plain_names(sim::Timeline& timeline, WhyAnswer& answer) {
     rename(link.sentence);
     rename(link.test);
   }
+  for (WhyLink& link : answer.details) rename(link.sentence);
   for (NonCause& one : answer.non_causes) rename(one.name);
   for (std::string& note : answer.notes) rename(note);
   if (answer.first_difference) rename(answer.first_difference->sentence);
@@ -439,13 +437,13 @@ std::string note_on_cleared(const std::vector<Intervention>& cleared,
               plural(cleared.size(), "it", "any one of them"));
 }
 
-// The opening describes the state, with every fault that was in force. To call one of those no cause would seem to
-// contradict it.
-void add_notes_on_cleared(WhyAnswer& answer, const WhyAnswer& untested,
-                          std::vector<Intervention> cleared, const FaultComparison& comparison) {
+// The facts may show what a fault did, such as a message that it lost. To call it no cause would seem to contradict them.
+void add_notes_on_cleared(WhyAnswer& answer, std::vector<Intervention> cleared,
+                          const FaultComparison& comparison) {
   const auto others = std::ranges::stable_partition(cleared, [&](const Intervention& one) {
-    return one.is_fault && answer.sentence.starts_with(untested.sentence) &&
-           leads_to_any(untested, {one}) && !comparison.has_groups();
+    const auto is_its = [&](const WhyLink& link) { return one.has_step(link.step); };
+    return one.is_fault && !holds_alternative<ViolationOutcome>(answer.question.outcome) &&
+           std::ranges::any_of(answer.question.found.links, is_its) && !comparison.has_groups();
   });
   if (others.begin() != cleared.begin()) {
     const std::vector<Intervention> named(cleared.begin(), others.begin());
@@ -457,8 +455,7 @@ void add_notes_on_cleared(WhyAnswer& answer, const WhyAnswer& untested,
     answer.notes.push_back(note_on_cleared({others.begin(), others.end()}, comparison));
 }
 
-void add_notes_on_faults(WhyAnswer& answer, const WhyAnswer& untested,
-                         const CauseFindings& findings) {
+void add_notes_on_faults(WhyAnswer& answer, const CauseFindings& findings) {
   std::vector<Intervention> cleared = findings.faults.non_causes;
   for (const Intervention& one : findings.commands.non_causes) {
     const auto is_its = [&](const WhyLink& link) { return one.has_step(link.step); };
@@ -473,7 +470,7 @@ void add_notes_on_faults(WhyAnswer& answer, const WhyAnswer& untested,
     answer.notes.push_back(others);
   // An idle line has no step, and so no link that could name it.
   const FaultComparison& comparison = findings.comparison;
-  if (!has_verdicts && !comparison.stand_ins.empty() &&
+  if (!findings.violations.empty() && !comparison.stand_ins.empty() &&
       comparison.with_role(FaultRole::Substitute).empty())
     answer.notes.push_back(verdict_on_substitutes(comparison));
   // An outcome that is about to come counts as the same, but is not quite.
@@ -485,8 +482,8 @@ void add_notes_on_faults(WhyAnswer& answer, const WhyAnswer& untested,
     std::erase_if(cleared,
                   [&](const Intervention& other) { return other.steps == one.what.steps; });
   }
-  if (!has_verdicts) add_notes_on_cleared(answer, untested, std::move(cleared), comparison);
-  if (!findings.faults.untested.empty() && !has_verdicts) {
+  if (!has_verdicts) add_notes_on_cleared(answer, std::move(cleared), comparison);
+  if (!findings.faults.untested.empty() && !findings.violations.empty()) {
     answer.notes.push_back(
         text("The replays did not decide about {}.", listed(findings.faults.untested)));
   }
@@ -510,32 +507,6 @@ void add_notes_on_violations(WhyAnswer& answer, const CauseFindings& findings) {
   }
 }
 
-// The untested answer can know more than the story, such as whether a write may still take effect.
-void add_unsaid_facts(WhyAnswer& answer, std::string_view untested) {
-  std::vector<std::string> facts;
-  while (!untested.empty()) {
-    const std::string_view fact = first_sentence_of(untested);
-    untested.remove_prefix(std::min(untested.size(), fact.size() + 1));
-    if (!answer.sentence.contains(fact)) facts.emplace_back(fact);
-  }
-  if (!facts.empty()) answer.notes.insert(answer.notes.begin(), joined(facts, " "));
-}
-
-// A line's result can be wider than the question that its state suggested.
-void reword_for_result(WhyAnswer& answer, const CauseFindings& findings) {
-  using Kind = result::ClientResult::Kind;
-  const auto& outcome = get<ResultOutcome>(answer.question.outcome);
-  const result::ClientResult& got = outcome.result;
-  if (got.kind == Kind::LeaseLost && holds_alternative<LockTopic>(answer.question.topic))
-    answer.question.text = text("Why did {} lose its lease?", outcome.name);
-  const bool is_about_watch = holds_alternative<WatchTopic>(answer.question.topic);
-  if (got.kind == Kind::Ok && is_about_watch && !findings.mechanism.empty() &&
-      outcome.held_up_by.empty()) {
-    answer.question.text = text("Why did {} receive{}?", outcome.name,
-                                got.text.substr(got.text.find(' ')) + delay_text(got));
-  }
-}
-
 void add_comparison(WhyAnswer& answer, const CauseFindings& findings) {
   const auto shown = [](const result::ClientResult& got) {
     return to_text(got).insert(got.text.size(), delay_text(got));
@@ -547,11 +518,14 @@ void add_comparison(WhyAnswer& answer, const CauseFindings& findings) {
                              one.is_of_group ? "" : shown(one.without.result)});
   }
   if (comparison.without_all) answer.result_without_faults = shown(comparison.without_all->result);
-  answer.verdicts = further_verdicts(comparison);
+
   if (findings.faulty && !comparison.causes().empty())
     answer.verdicts.insert(answer.verdicts.begin(), verdict_on_causes(comparison));
-  answer.stories = findings.stories;
-  reword_for_result(answer, findings);
+  // A line's result can be wider than the question that its state suggested.
+  const auto& outcome = get<ResultOutcome>(answer.question.outcome);
+  if (outcome.result.kind == result::ClientResult::Kind::LeaseLost &&
+      holds_alternative<LockTopic>(answer.question.topic))
+    answer.question.text = text("Why did {} lose its lease?", outcome.name);
 }
 
 }  // namespace
@@ -581,15 +555,11 @@ WhyLink violation_link(sim::Timeline& timeline, const FoundViolation& violation)
 }
 
 WhyAnswer untested_chain(sim::Timeline& timeline, WhyQuestion question) {
-  UntestedAnswer found = untested_answer(timeline, question);
   WhyAnswer out;
+  question.found = untested_answer(timeline, question);
   out.question = std::move(question);
-  out.sentence = std::move(found.sentence);
-  const std::size_t surplus = found.links.size() - std::min(found.links.size(), kMaxLinks);
-  for (WhyLink& link : std::span(found.links).subspan(surplus)) {
-    complete_link(timeline, link);
-    out.links.push_back(std::move(link));
-  }
+  out.sentence = out.question.found.sentence;
+  choose_facts(timeline, out, {});
   std::vector<std::size_t> steps;
   steps.reserve(out.links.size());
   for (const WhyLink& link : out.links) steps.push_back(link.step);
@@ -616,11 +586,13 @@ std::vector<WhatIfOffer> what_if_offers(const sim::Timeline& timeline,
 }
 
 WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFindings& findings) {
-  const WhyAnswer untested = answer;
-  const bool is_refuted = leads_to_any(answer, findings.faults.non_causes);
   answer.sentence =
       tested_short_answer(answer, findings, timeline.world_at(answer.question.position));
-  answer.links = ChainBuilder(timeline, answer, findings).build();
+  if (findings.violations.empty()) {
+    choose_facts(timeline, answer, findings);
+  } else {
+    answer.links = ChainBuilder(timeline, answer, findings).build();
+  }
   for (WhyLink& link : answer.links) link.time = timeline.world_at(link.step).now();
   reword_question(answer, findings);
   const auto* asked = get_if<ResultOutcome>(&answer.question.outcome);
@@ -630,11 +602,10 @@ WhyAnswer tested_chain(sim::Timeline& timeline, WhyAnswer answer, const CauseFin
     (findings.faulty->flaw.is_rule ? answer.rule : answer.bug) = findings.faulty->flaw.name();
     answer.first_difference = findings.faulty->difference;
   }
-  add_notes_on_faults(answer, untested, findings);
+  add_notes_on_faults(answer, findings);
   add_notes_on_violations(answer, findings);
+  if (findings.violations.empty()) answer.verdicts = further_verdicts(findings.comparison);
   if (asked != nullptr) add_comparison(answer, findings);
-  if (!answer.stories.empty() && !findings.faulty && !is_refuted)
-    add_unsaid_facts(answer, untested.sentence);
   use_plain_names(timeline, answer);
   return answer;
 }

@@ -1,4 +1,5 @@
-// Puts what the replays have shown into a chain of at most seven links, together with the untested links that fit.
+// Puts what the replays have shown into an answer. A violation gets a chain from its triggers to the harm, and any other
+// outcome the facts of fact_choice.h.
 #pragma once
 
 #include <optional>
@@ -26,9 +27,6 @@ struct CauseFindings {
   TriggerFindings faults = {};
   TriggerFindings commands = {};
   FaultComparison comparison = {};  // `faults` has the same, for the links
-  // -- only for a client's result
-  std::vector<Story> stories = {};
-  std::string mechanism = {};  // as the stories show it, if they do
 };
 
 // One offer for each fault that has one of these steps. If the last is a crash, only that is offered.

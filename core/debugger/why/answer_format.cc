@@ -1,9 +1,7 @@
-// Formats an answer for the console, for programs and for a report.
+// Formats an answer for the console and for a report.
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 
-#include "base/json_string.h"
 #include "base/strings/ascii.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
@@ -12,7 +10,6 @@
 #include "replay/margin_text.h"
 #include "why/answer.h"
 #include "why/markdown.h"
-#include "why/other_run_time.h"
 #include "why/step_link.h"
 
 namespace orrery::explain {
@@ -26,86 +23,6 @@ std::string flaw_text(const WhyAnswer& answer) {
   const auto rows = server::find_bugs(answer.bug);
   const bool has_issue = rows && rows->front()->issue.starts_with('#');
   return text("bug {}{}", answer.bug, has_issue ? text(", etcd {}", rows->front()->issue) : "");
-}
-
-std::string json_quoted(std::string_view value) {
-  return json_string(valid_utf8(value));
-}
-
-template <class Item, class Format>
-std::string json_array_of(const std::vector<Item>& items, const Format& format) {
-  std::vector<std::string> parts;
-  parts.reserve(items.size());
-  for (const Item& item : items) parts.push_back(format(item));
-  return "[" + joined(parts, ",") + "]";
-}
-
-std::string link_json(const WhyLink& link) {
-  return text(R"({{"role":{},"step":{},"sentence":{},"file":{},"line":{},"values":{},"panel":{},)"
-              R"("tested":{},"test":{},"time":{}}})",
-              json_quoted(to_text(link.role)), link.step, json_quoted(link.sentence),
-              json_quoted(link.file), link.line, json_quoted(link.values), json_quoted(link.panel),
-              link.is_tested(), json_quoted(link.test), link.time.value());
-}
-
-std::string fault_json(const TestedFault& one) {
-  constexpr std::array kRoles{"needed", "substitute", "irrelevant", "untested"};
-  return text(R"({{"step":{},"name":{},"line":{},"command":{},"role":"{}","result":{}}})", one.step,
-              json_quoted(one.name), json_quoted(one.line.label), json_quoted(one.line.text),
-              kRoles.at(static_cast<std::size_t>(one.role)), json_quoted(one.result));
-}
-
-std::string event_json(const std::optional<StoryEvent>& one) {
-  constexpr std::array kKinds{"fault",    "repair",       "faulty-line", "elected",  "deposed",
-                              "sent",     "stuck",        "decision",    "served",   "took-effect",
-                              "ended",    "disconnected", "resumed",     "received", "renewed",
-                              "extended", "expired",      "acquired",    "result"};
-  if (!one) return "null";
-  return text(R"({{"kind":"{}","step":{},"time":{},"member":{},"sentence":{}}})",
-              kKinds.at(static_cast<std::size_t>(one->kind)), one->step, one->time.value(),
-              one->member, json_quoted(one->sentence));
-}
-
-std::string story_json(const Story& story) {
-  const auto row_json = [](const StoryRow& row) {
-    return text(R"({{"here":{},"there":{},"shared":{}}})", event_json(row.here),
-                event_json(row.there), row.is_shared);
-  };
-  return text(R"({{"title":{},"command":{},"rows":{}}})", json_quoted(story.other.title),
-              json_quoted(story.other.command), json_array_of(story.rows, row_json));
-}
-
-std::string subject_json(const WhyQuestion& question) {
-  const RequestTopic* request = request_in(question.topic);
-  const WatchTopic* watch = watch_in(question.topic);
-  const auto name = [](std::uint32_t client, std::uint64_t no) {
-    return text("c{}:{}", client, no);
-  };
-  const Involved& things = question.involved;
-  return text(R"({{"request":"{}","watch":"{}","members":{},"keys":{},"leases":{}}})",
-              request == nullptr ? "" : name(request->client, request->call),
-              watch == nullptr ? "" : name(watch->client, watch->watch),
-              json_array_of(things.members, [](std::uint32_t no) { return text(R"("n{}")", no); }),
-              json_array_of(things.keys, json_quoted), json_array_of(things.leases, [](LeaseId id) {
-                return text(R"("{:x}")", id.value());
-              }));
-}
-
-std::string difference_json(const std::optional<StateDifference>& one) {
-  if (!one) return "null";
-  return text(R"({{"step":{},"member":{},"path":{},"here":{},"with_fix":{}}})", one->step,
-              one->member, json_quoted(one->path), json_quoted(one->here),
-              json_quoted(one->with_fix));
-}
-
-std::string remedy_json(const Remedy& one) {
-  return text(R"({{"name":{},"setting":{},"verdict":{},"helps":{},"tested":{},"current":{},)"
-              R"("instead":{},"limit":{},"price":{},"step":{},"command":{},"worse":{},)"
-              R"("other_seeds":{},"helped_seeds":{}}})",
-              json_quoted(one.name), json_quoted(one.setting), json_quoted(to_text(one.verdict)),
-              one.helps(), one.is_tested(), json_quoted(one.current), json_quoted(one.instead),
-              json_quoted(one.limit), json_quoted(one.price), one.step, json_quoted(one.command),
-              json_array_of(one.worse, json_quoted), one.other_seeds, one.helped_seeds);
 }
 
 // What follows the setting: a line with the verdict, and those that only a helpful remedy has.
@@ -172,14 +89,17 @@ std::string chain_text(const WhyAnswer& answer) {
   const std::vector<WhyLink>& links = answer.links;
   const bool is_fine =
       !links.empty() && links.back().time - links.front().time < seconds(1).value();
+  const bool opens_with_verdict = answer.bug.empty() && answer.rule.empty() &&
+                                  !holds_alternative<ViolationOutcome>(answer.question.outcome);
   std::string out;
   for (const WhyLink& link : links) {
     const std::string line = labeled_line_text(answer, link);
-    const bool is_repeated = answer.sentence.contains(link.sentence);
-    if (is_repeated && line.empty() && !link.is_tested()) continue;
-    out +=
-        timed_lines(seconds_text(link.time, is_fine),
-                    {link.sentence, line, answer.sentence.ends_with(link.test) ? "" : link.test});
+    const bool has_verdict = link.group == FactGroup::Fault && opens_with_verdict;
+    // The opening has said how things stand.
+    if (link.is_of_state && link.weight == FactWeight::InOpening && link.fact.until == Nanos(0))
+      continue;
+    out += timed_lines(seconds_text(link.time, is_fine),
+                       {link.sentence, line, has_verdict ? "" : link.test});
   }
   return out.empty() ? out : "\n" + out;
 }
@@ -289,10 +209,8 @@ std::string to_brief_text(const WhyAnswer& answer) {
 
 std::string to_text(const WhyAnswer& answer) {
   std::string out = opening_text(answer);
-  for (const Story& story : answer.stories) out += story_text(answer, story);
-  if (!answer.stories.empty()) out += "\n";
   std::size_t number = 0;
-  for (const WhyLink& link : answer.links) {
+  for (const WhyLink& link : all_facts(answer)) {
     const bool is_faulty = link.role == LinkRole::FaultyLine;
     const std::string place =
         link.file.empty() || is_faulty ? "" : text("  [{}]", place_text(link));
@@ -314,29 +232,11 @@ std::string to_text(const WhyAnswer& answer) {
   return out;
 }
 
-std::string to_json(const WhyAnswer& answer) {
-  const auto non_cause = [](const NonCause& one) {
-    return text(R"({{"step":{},"name":{}}})", one.step, json_quoted(one.name));
-  };
-  const auto offer = [](const WhatIfOffer& one) {
-    return text(R"({{"question":{},"command":{}}})", json_quoted(one.question),
-                json_quoted(one.command));
-  };
-  return text(
-      R"({{"question":{},"step":{},"answer":{},"links":{},"not_causes":{},"notes":{},)"
-      R"("bug":{},"rule":{},"first_difference":{},"what_if":{},"with_fix":{},)"
-      R"("complete":{},"replays":{},"remedies":{},"subject":{},"result":{},"faults":{},)"
-      R"("result_without_faults":{},"verdicts":{},"stories":{},"margins":{}}})",
-      json_quoted(answer.question.text), answer.question.position, json_quoted(answer.sentence),
-      json_array_of(answer.links, link_json), json_array_of(answer.non_causes, non_cause),
-      json_array_of(answer.notes, json_quoted), json_quoted(answer.bug), json_quoted(answer.rule),
-      difference_json(answer.first_difference), json_array_of(answer.what_if, offer),
-      json_quoted(answer.with_fix ? answer.with_fix->command : ""), answer.is_complete,
-      answer.replays, json_array_of(answer.remedies, remedy_json), subject_json(answer.question),
-      json_quoted(answer.result), json_array_of(answer.faults, fault_json),
-      answer.result_without_faults ? json_quoted(*answer.result_without_faults) : "null",
-      json_array_of(answer.verdicts, json_quoted), json_array_of(answer.stories, story_json),
-      margins_json(answer.margins));
+std::vector<WhyLink> all_facts(const WhyAnswer& answer) {
+  std::vector<WhyLink> out;
+  std::ranges::merge(answer.details, answer.links, std::back_inserter(out), {}, &WhyLink::step,
+                     &WhyLink::step);
+  return out;
 }
 
 std::string to_markdown(const WhyAnswer& answer, std::string_view script) {

@@ -15,9 +15,6 @@ std::string violation_fact(const Violation& what, const sim::World& world);
 // A period inside quotes belongs to a user's key, value or command, and ends no sentence.
 std::string_view first_sentence_of(std::string_view some);
 
-// Whether the links of the untested answer lead to one of these faults.
-bool leads_to_any(const WhyAnswer& untested, const std::vector<Intervention>& faults);
-
 // `world` is the one at the question's position.
 std::string tested_short_answer(const WhyAnswer& untested, const CauseFindings& findings,
                                 const sim::World& world);

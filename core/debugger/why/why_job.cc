@@ -14,10 +14,11 @@
 #include "sim/world_lookups.h"
 #include "why/answer_chain.h"
 #include "why/counterfactual_of_replay.h"
+#include "why/fact_choice.h"
+#include "why/other_run.h"
 #include "why/question/world_facts.h"
 #include "why/remedy_search.h"
 #include "why/step_link.h"
-#include "why/story.h"
 #include "why/visible_effect.h"
 
 namespace orrery::explain {
@@ -130,7 +131,6 @@ struct WhyJob::Work {
   void find_effect();
   void test_faults();
   void begin_stories();
-  void tell_stories();
   void test_commands();
   void enter(JobStage next);
   std::vector<std::size_t> suspects() const;
@@ -151,11 +151,11 @@ struct WhyJob::Work {
   std::vector<Intervention> commands = {};
   CauseFindings findings = {};
   OutcomeCheck check_with_fix = {};
-  std::vector<StorySetting> settings = {};    // of findings.stories
-  std::vector<EventRecorder> recorders = {};  // for this run, and then for each story's other run
+  std::vector<OtherRun> other_runs = {};  // one for each story
 };
 
 void WhyJob::Work::begin() {
+  identify_facts(answer, options.scenario.get());
   const WhyQuestion& question = answer.question;
   const bool is_testable = !holds_alternative<NoOutcome>(question.outcome) && !answer.links.empty();
   const auto obstacle = replay_obstacle(timeline.config(), options);
@@ -185,8 +185,8 @@ void WhyJob::Work::advance(std::size_t steps) {
 std::size_t WhyJob::Work::advance_stage(std::size_t steps) {
   if (!source->is_done()) return source->advance(steps);
   if (margins) return margins->advance(steps);
-  if (const auto next = std::ranges::find(recorders, false, &EventRecorder::is_done);
-      next != recorders.end())
+  if (const auto next = std::ranges::find(other_runs, false, &OtherRun::is_done);
+      next != other_runs.end())
     return next->advance(steps);
   return remedies ? remedies->advance(steps) : trials->advance(steps);
 }
@@ -207,8 +207,7 @@ void WhyJob::Work::try_stage() {
       break;
     case JobStage::Faults: test_faults(); break;
     case JobStage::Stories:
-      if (!std::ranges::all_of(recorders, &EventRecorder::is_done)) return;
-      tell_stories();
+      if (!std::ranges::all_of(other_runs, &OtherRun::is_done)) return;
       break;
     case JobStage::Commands: test_commands(); break;
     case JobStage::Remedies:
@@ -260,6 +259,8 @@ void WhyJob::Work::enter(JobStage next) {
     causes.push_back(one.what);
   margins.emplace(*source, trials->goal(), std::move(causes));
   answer = tested_chain(timeline, std::move(answer), findings);
+  identify_facts(answer, options.scenario.get());
+  for (OtherRun& one : other_runs) answer.stories.push_back(one.story_for(timeline, answer));
   answer.with_fix = std::move(with_fix);
   if (remedies) answer.remedies = remedies->remedies();
   answer.replays = trials->count() + (remedies ? remedies->replays() : 0);
@@ -275,7 +276,7 @@ void WhyJob::Work::complete(ResultOutcome& outcome) {
   const bool is_pending = outcome.result.kind == result::ClientResult::Kind::Waiting ||
                           (open != nullptr && first_missing_event(then, *open));
   outcome.held_up_by.clear();
-  for (const WhyLink& link : answer.links) {
+  for (const WhyLink& link : answer.question.found.links) {
     if (is_pending && link.role == LinkRole::Trigger) outcome.held_up_by.push_back(link.step);
   }
 }
@@ -294,8 +295,9 @@ void WhyJob::Work::list_interventions() {
 
 std::vector<std::size_t> WhyJob::Work::suspects() const {
   std::vector<std::size_t> out;
-  out.reserve(answer.links.size());
-  for (const WhyLink& link : answer.links) out.push_back(link.step);
+  for (const WhyLink& link : answer.question.found.links) {
+    if (link.weight != FactWeight::Detail) out.push_back(link.step);
+  }
   return out;
 }
 
@@ -421,14 +423,7 @@ void WhyJob::Work::begin_stories() {
   constexpr std::size_t kMaxStories = 3;
   const ResultOutcome& outcome = *result_in_question();
   const std::vector<ComparedFault> causes = findings.comparison.causes();
-  const auto add = [&](const RunChange& change, const OutcomeCheck& other, Counterfactual run) {
-    settings.push_back({outcome, causes, change.omitted, other});
-    findings.stories.push_back({.rows = {}, .other = std::move(run)});
-  };
-  if (findings.faulty && with_fix) {
-    add({}, check_with_fix, *with_fix);
-    settings.back().faulty_line = &findings.faulty->link;
-  }
+  if (findings.faulty && with_fix) other_runs.emplace_back(timeline, *with_fix, check_with_fix);
   if (!causes.empty() && causes.front().role == FaultRole::Substitute) {
     const ComparedFaults all = findings.comparison.substitutes();
     const BranchOfRun& run = trials->other_run(change_without(all));
@@ -436,42 +431,24 @@ void WhyJob::Work::begin_stories() {
     other.title = all.size() == 2 ? "Without both faults" : "Without these faults";
     other.fork = run.fork;
     other.actions = run.actions;
-    add(change_without(all), findings.comparison.without_substitutes, std::move(other));
+    other_runs.emplace_back(timeline, std::move(other), findings.comparison.without_substitutes);
   }
   for (const ComparedFault& one : causes | std::views::reverse) {
-    if (one.role != FaultRole::Needed || settings.size() == kMaxStories) break;
+    if (one.role != FaultRole::Needed || other_runs.size() == kMaxStories) break;
     const RunChange change = change_without({one});
     Counterfactual other =
         counterfactual_without(one.what, trials->other_run(change), one.without.clause);
     if (outcome.until != branch_length(timeline))
       other.command = text("without {}", one.what.step());
-    add(change, one.without, std::move(other));
+    other_runs.emplace_back(timeline, std::move(other), one.without);
   }
-  if (settings.empty()) return;
-  const auto keys = keys_read_by(outcome.work, source->at_end().world());
-  recorders.emplace_back(timeline, outcome.until, std::vector<sim::Action>(), outcome.work,
-                         outcome.name, keys);
-  for (std::size_t i = 0; i < settings.size(); ++i) {
-    const Counterfactual& other = findings.stories[i].other;
-    recorders.emplace_back(timeline, other.fork, other.actions, settings[i].other.result.work,
-                           outcome.name, keys);
-  }
-}
-
-void WhyJob::Work::tell_stories() {
-  for (std::size_t i = 0; i < settings.size(); ++i) {
-    ToldStory told = tell_story(timeline, settings[i], recorders.front(), recorders[i + 1]);
-    findings.stories[i].rows = std::move(told.rows);
-    if (findings.mechanism.empty()) findings.mechanism = std::move(told.mechanism);
-  }
-  recorders.clear();
 }
 
 void WhyJob::Work::test_commands() {
   constexpr std::size_t kMaxCommands = 40;
   if (const ResultOutcome* about = result_in_question();
       about != nullptr && !findings.faulty &&
-      (!findings.stories.empty() || is_unremarkable(answer.question)))
+      (!other_runs.empty() || is_unremarkable(answer.question)))
     return;
   std::vector<Intervention> tested = commands;
   if (!findings.violations.empty() && commands.size() <= kMaxCommands) {

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "gui/scene/why/answer_column.h"
-#include "why/other_run_time.h"
+#include "gui/scene/why/why_view.h"
 #include "why/step_link.h"
 
 namespace orrery::scene {
@@ -13,7 +13,7 @@ namespace {
 using StoryKind = explain::StoryEvent::Kind;
 
 // units: pixels at 100 %
-constexpr double kStoryTimeWidth = 58;
+constexpr double kStoryTimeWidth = 78;
 constexpr double kStoryGap = 16;
 // In a narrower panel, the other run's event goes below this run's.
 constexpr double kLeastTableWidth = 480;
@@ -97,8 +97,9 @@ void AnswerColumn::add_story_row(const explain::Story& story, std::size_t index)
   const auto first_shape = std::ssize(picture_.shapes);
   y_ += px(5);
   const std::string time = explain::time_in(story, event.time);
-  picture_.text(Rect(0, y_, left - px(12), px(kWhyLine)), time, Color::Muted, Face::Dense,
-                Align::Right);
+  picture_.text(Rect(px(kWhyMargin + 16), y_, left - px(kWhyMargin + 24), px(kWhyLine)), time,
+                Color::Muted, Face::Dense, Align::Right);
+  draw_link_number(picture_, model_, index, {px(kWhyMargin + 6), y_ + px(kWhyLine / 2)}, px(9));
   const std::string other_time = explain::other_run_time(story, row);
   const std::string here = own_sentence(row, other_time);
   const double whole =

@@ -8,6 +8,7 @@
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/scroll_list.h"
 #include "gui/scene/why/answer_column.h"
+#include "gui/scene/why/answer_picture.h"
 
 namespace orrery::scene {
 namespace {
@@ -15,6 +16,8 @@ namespace {
 // units: pixels at 100 %
 constexpr double kWhyHeader = 40;
 constexpr double kWhyFooter = 44;
+constexpr double kWhyColumn = 560;  // beside the picture
+constexpr double kLeastPictureWidth = 380;
 
 // The most detail with which the last link and the remedies that help are still in sight.
 LinkDetail fitting_detail(const WhyModel& model, const Scene& scene, const Canvas& canvas,
@@ -115,6 +118,28 @@ void draw_why_footer(Canvas& canvas, const WhyModel& model) {
     canvas.write(line, hint, Color::Muted, Face::Dense);
 }
 
+// The picture goes below the text if that leaves it its height.
+Picture draw_why_column(const Scene& scene, double picture_height) {
+  Canvas canvas(scene);
+  canvas.forbid_zoom();
+  const Rect all(Point(), scene.viewport_size);
+  if (scene.why == nullptr) return canvas.finish({});
+  const WhyModel& model = *scene.why;
+  const Rect box = canvas.line_at(canvas.px(7), canvas.px(kWhyHeader - 12));
+  if (draw_question_box(canvas, box, model.draft, model.typed.text)) return canvas.finish({});
+  const double footer = model.problem.empty() ? kWhyFooter : 0;
+  const Rect window = all.adjusted(0, canvas.px(kWhyHeader), 0, -canvas.px(footer));
+  AnswerColumn column(model, scene, canvas, fitting_detail(model, scene, canvas, window.height()));
+  show_window(canvas, scene, column, window);
+  const Rect rest = window.adjusted(canvas.px(kWhyMargin), column.height(), -canvas.px(kWhyMargin),
+                                    -canvas.px(6));
+  if (picture_height > 0 && rest.height() >= picture_height)
+    draw_answer_picture(canvas.picture(), canvas, model, rest);
+  if (model.problem.empty()) draw_why_footer(canvas, model);
+  const std::string& about = model.answer.question.about;
+  return canvas.finish(about.empty() ? "" : "about " + about);
+}
+
 }  // namespace
 
 void draw_link_number(Picture& picture, const WhyModel& model, std::size_t index, Point centre,
@@ -132,20 +157,21 @@ void draw_link_number(Picture& picture, const WhyModel& model, std::size_t index
 }
 
 Picture draw_why(const Scene& scene) {
-  Canvas canvas(scene);
-  canvas.forbid_zoom();
-  const Rect all(Point(), scene.viewport_size);
-  if (scene.why == nullptr) return canvas.finish({});
-  const WhyModel& model = *scene.why;
-  const Rect box = canvas.line_at(canvas.px(7), canvas.px(kWhyHeader - 12));
-  if (draw_question_box(canvas, box, model.draft, model.typed.text)) return canvas.finish({});
-  const double footer = model.problem.empty() ? kWhyFooter : 0;
-  const Rect window = all.adjusted(0, canvas.px(kWhyHeader), 0, -canvas.px(footer));
-  AnswerColumn column(model, scene, canvas, fitting_detail(model, scene, canvas, window.height()));
-  show_window(canvas, scene, column, window);
-  if (model.problem.empty()) draw_why_footer(canvas, model);
-  const std::string& about = model.answer.question.about;
-  return canvas.finish(about.empty() ? "" : "about " + about);
+  const Canvas whole(scene);
+  const double needed = scene.why == nullptr ? 0 : whole.px(answer_picture_height(*scene.why));
+  const bool is_beside = needed > 0 && needed <= whole.height() &&
+                         whole.width() >= whole.px(kWhyColumn + kLeastPictureWidth);
+  if (!is_beside) return draw_why_column(scene, needed);
+  Scene narrow = scene;
+  narrow.viewport_size.set_width(whole.px(kWhyColumn));
+  Picture out = draw_why_column(narrow, 0);
+  out.size = scene.viewport_size;
+  out.box(Rect(whole.px(kWhyColumn), 0, 1, whole.height()), Color::Line);
+  const Rect area = Rect(Point(), out.size)
+                        .adjusted(whole.px(kWhyColumn + kWhyMargin), whole.px(4),
+                                  -whole.px(kWhyMargin), -whole.px(8));
+  draw_answer_picture(out, whole, *scene.why, area);
+  return out;
 }
 
 }  // namespace orrery::scene

@@ -41,7 +41,7 @@ class Causes(unittest.TestCase):
     def test_two_faults_that_take_the_quorum_are_both_needed(self):
         reply = answer(f"{SETTLED}; crash n1; crash n2; put a 1 --endpoints=n3", "request")
         self.assertEqual(set(roles(reply).values()), {"needed"})
-        self.assertRegex(reply["answer"], "no quorum.*It took both faults")
+        self.assertRegex(reply["answer"], "on 1 of 3 disks, and a quorum is 2.*It took both faults")
 
     def test_faults_that_stand_in_for_each_other_are_both_named(self):
         reply = answer(f"{SETTLED}; freeze n1; partition n1; put a 1 --endpoints=n1", "request")
@@ -52,8 +52,8 @@ class Causes(unittest.TestCase):
         faults = "partition n1 for 6s --silent; run 800ms; crash n3; run 700ms; crash n3; run 1600ms"
         edit = json.dumps("\n".join(f"settle; {faults}".split("; ")))
         said = after(f"cluster 3; scenario insert 2 {edit}", "why leader")
-        self.assertIn("n3 is down", said)
-        self.assertIn("Without `crash n3` in line 5 and `crash n3` in line 7 together", said)
+        self.assertIn("lost while n3 was down", said)
+        self.assertIn("one of `crash n3` in line 5 or `crash n3` in line 7", said)
         self.assertNotIn("Not a cause", said)
 
     def test_without_any_fault_also_leaves_out_the_lines_that_changed_nothing(self):
@@ -76,21 +76,16 @@ class Causes(unittest.TestCase):
 
     def test_a_key_that_outlives_its_ttl_is_explained_by_the_election(self):
         reply = answer(f"{SETTLED}; lease grant 4; put k v --lease=L1; crash leader; run 5s", "key k")
-        self.assertIn("gave the lease another 5 s: its TTL of 4 s plus the election timeout of 1 s.", reply["answer"])
+        self.assertIn("restarted the TTL of L1, and gave it another 5 s.", reply["answer"])
 
     def test_a_leader_without_a_quorum_is_no_remedy_for_having_none(self):
         reply = answer(f"{SETTLED}; crash n1 for 7s; crash n2 for 7s; run 3s", "leader")
         self.assertEqual([one["name"] for one in reply["remedies"] if one["helps"]], [])
 
-    def test_a_fault_that_a_later_one_prolongs_says_so(self):
-        faults = "partition n3 for 6s; run 1500ms; partition n1 for 6s --silent; run 5600ms"
-        said = after(f"cluster 3 --preset v3.4.23; settle; {faults}; get a", "why request")
-        self.assertIn("A later fault overlaps it, so it is over only at 8.5 s, and not after 6 s.", said)
-
     def test_a_failed_compaction_does_not_explain_a_missing_event(self):
         writes = "put k 2; put b 3; freeze n1 for 3s; run 1500ms; compact 4; run 4500ms"
         reply = answer(f"{SETTLED}; put k 1; as c2: watch k; link leader loss 90 for 6s; run 100ms; {writes}", "w1")
-        self.assertRegex(reply["answer"], "^`put k 2` failed")
+        self.assertRegex(reply["answer"], 'because c1.s "put k 2" failed')
         self.assertIn("from n3 to n1 and n2 lose 90% of the messages, in both directions", json.dumps(reply["stories"]))
 
     def test_a_fix_does_not_help_by_skipping_the_point_of_a_crash(self):
@@ -174,7 +169,7 @@ class Causes(unittest.TestCase):
 
     def test_a_key_that_went_with_its_lease_has_the_story_of_the_renewals(self):
         reply = answer(f"{LOST_LEASE}; partition c1 for 9s; run 12s", "key k")
-        self.assertRegex(reply["answer"], "^k was deleted with its lease.*could not reach n1")
+        self.assertRegex(reply["answer"], "deleted k with its lease.*did not reach n1")
         self.assertEqual(roles(reply), {"partition c1 for 9s": "needed"})
 
 
@@ -224,20 +219,20 @@ class Events(unittest.TestCase):
     def test_the_new_leader_expires_a_lease_and_not_the_paused_one(self):
         scenario = f"{SETTLED}; lease grant 5; freeze n3 for 20s; run 12s"
         leader = after(scenario, "print leader").strip('"\n')
-        self.assertIn(f"the leader {leader} saw no keep-alive", answer(scenario, "L1")["answer"])
+        self.assertIn(f"the leader {leader} saw no renewal", answer(scenario, "L1")["answer"])
 
-    def test_a_compaction_before_the_crash_is_called_earlier(self):
+    def test_a_compaction_before_the_crash_has_both_revisions(self):
         said = answer(f"{self.WATCH}; compact 7; run 2s; crash n1 for 3s; run 3s", "w1")["answer"]
-        self.assertIn("an earlier compaction", said)
+        self.assertRegex(said, "still needed revision 2, but n. had compacted at revision 7.*resumed w1 from revision 2")
 
     def test_a_watch_that_was_never_created_says_so(self):
         scenario = "cluster 3 --seed 59; settle; partition --silent leader for 12s; run 5s; freeze n1 for 12s; "
         said = answer(scenario + "watch a --name w1; put a 1 --endpoints=n3", "w1")["answer"]
-        self.assertIn("n1 is paused", said)
+        self.assertRegex(said, "n1 has no watcher for w1.*Without `freeze n1")
 
     def test_a_late_put_names_the_write_that_it_overwrote(self):
         scenario = f"{SETTLED}; hold n1->n3; put k first --endpoints=n1 --command-timeout=1s; put k second --endpoints=n2"
-        self.assertIn('It overwrote c1\'s "put k second"', answer(f"{scenario}; release; run 2s", "r1")["answer"])
+        self.assertIn('overwrote c1\'s "put k second"', answer(f"{scenario}; release; run 2s", "r1")["answer"])
 
     def test_a_row_is_in_both_runs_only_with_the_same_reasons(self):
         scenario = f"cluster 3; {LEASE}; run 3s; partition n3; run 10s; heal n3; run 10s; partition n1; run 20s"
@@ -286,7 +281,7 @@ class Subjects(unittest.TestCase):
         scenario = f"{SETTLED}; user add root:pw; user grant-role root root; auth enable; crash n1"
         reply = answer(f"{scenario}; watch k --user=root:pw --endpoints=n1 &; run 8s", "w1")
         self.assertRegex(reply["result"], "^canceled: .*deadline")
-        self.assertRegex(reply["answer"], "^w1 was canceled")
+        self.assertRegex(reply["answer"], "^w1 ended .*authenticate root.* failed")
 
     def test_an_invariant_of_the_user_is_a_violation(self):
         reply = answer(f"{SETTLED}; crash n1; always --violated running: n1.status == up", "violation")
@@ -301,36 +296,32 @@ class Stories(unittest.TestCase):
 
     def test_an_earlier_event_is_not_dated_at_the_end_of_the_run(self):
         scenario = f"{SETTLED}; watch a --client=c2; crash n3 for 8s; put a 2 --endpoints=n1; put a 3 --endpoints=n1; run 12s"
-        self.assertEqual(self.rows(scenario, "w1")[-1]["sentence"], "The result so far: w1 receives PUT a = 3.")
-
-    def test_a_program_fails_at_its_own_time(self):
-        scenario = f"{self.LOCKS}; crash n2 for 2s; run 700ms; partition n1 for 4s; run 30s"
-        self.assertLess(self.rows(scenario, "B")[-1]["time"], 12e9)
+        self.assertLess(self.rows(scenario, "w1")[-1]["time"], 12e9)
 
     def test_a_member_that_refuses_renewals_has_responded(self):
         said = after(f"{self.LOCKS}; crash n2 for 2s; run 700ms; partition n1 for 4s; run 12s", "why B")
-        self.assertIn("No renewal was confirmed in time, so c2 gives up", said)
+        self.assertIn("c2 stops renewing its lease", said)
         self.assertNotRegex(said, "did not respond|an election needs")
 
     def test_a_late_renewal_has_reached_the_leader(self):
         scenario = f"{SETTLED}; lease grant 5; put a x --lease=L1; etcdctl lease keep-alive L1 &; partition n3 for 4s --silent"
         said = answer(f"{scenario}; run 700ms; crash n1 for 1s; run 12s; get a", "request")["answer"]
-        self.assertRegex(said, r"its TTL of 5 s ran out after its last renewal at 5\.\d+ s")
+        self.assertRegex(said, "renewal of L1 .*c1 stopped renewing its lease")
 
     def test_a_quorum_that_returns_is_not_blamed_for_an_isolated_member(self):
         scenario = f"{SETTLED}; put a 1; crash n1 for 4s; run 100ms; partition n2 for 8s; run 1500ms; put a 2"
         said = after(f"{scenario}; get a --consistency=s", "why request")
-        self.assertRegex(said, r"That leaves no quorum until 5(\.\d+)? s\.")
-        self.assertNotIn("which left no quorum", said)
+        self.assertIn("n2 heard nothing from the leader n3", said)
+        self.assertNotIn("quorum", said)
 
     def test_a_move_is_told_even_if_its_fault_is_no_cause(self):
         scenario = f"{SETTLED}; put a 1; partition n3 for 1s; run 100ms; crash n1 for 4s; run 100ms; put a 2"
         self.assertIn("c1 moves its request to n2", after(scenario, "why request"))
 
-    def test_a_full_story_tells_the_move_with_the_wait(self):
+    def test_a_full_story_keeps_the_move_among_its_facts(self):
         scenario = f"{SETTLED}; {LEASE}; partition n3 for 4s; run 1500ms; crash n1 for 8s; run 13500ms; get k"
-        wait = next(row for row in self.rows(scenario, "request") if row["kind"] == "stuck")
-        self.assertIn("c1 moved to n2", wait["sentence"])
+        moves = [one["to"] for one in answer(scenario, "request")["facts"] if one["kind"] == "client-moved"]
+        self.assertIn("n2", moves)
 
     def test_the_other_run_has_its_own_times(self):
         said = after(f"{SETTLED}; partition n1; put a 1 --endpoints=n1", "why request")

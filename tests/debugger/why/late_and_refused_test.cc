@@ -14,7 +14,7 @@ TEST(Late, AFaultThatDelaysAnExpiryIsACause) {
       for (const std::string_view topic : {"key k", "L1"}) {
         const WhyAnswer answer = run.why(topic);
         SCOPED_TRACE(to_text(answer));
-        EXPECT_THAT(answer.sentence, HasSubstr("It expired late"));
+        EXPECT_THAT(answer.sentence, HasSubstr("can expire late"));
         if (fault.starts_with("move")) continue;
         EXPECT_THAT(answer.non_causes, IsEmpty());
         EXPECT_THAT(to_text(answer), HasSubstr(" s earlier."));
@@ -38,7 +38,7 @@ TEST(Late, AnEventOnItsWayIsNoHarm) {
         run.run("step");
         const WhyAnswer answer = run.why("w1");
         EXPECT_THAT(links_of(answer, LinkRole::Harm), IsEmpty()) << to_text(answer);
-        if (answer.sentence.starts_with("The event is on its way")) ++coming;
+        if (answer.sentence.contains("the event is on its way")) ++coming;
       }
       EXPECT_GT(coming, 0U);
     }
@@ -67,7 +67,7 @@ TEST(Refused, TheBackendReachedItsQuotaOnlyIfItDid) {
                            "--quota-backend-bytes 100000");
 
     EXPECT_THAT(run.question("request").found.sentence,
-                AllOf(StartsWith("c1's \"put big"), HasSubstr("would have taken"),
+                AllOf(HasSubstr("c1's \"put big"), HasSubstr("would have taken"),
                       Not(HasSubstr("obsolete"))));
   }
 }

@@ -58,8 +58,8 @@ TEST(PlainNames, APanicWithoutABugIsExplainedByItsFault) {
   ExplainedRun run("put a 1\nsettle\ncrash n2\ntruncate n2 wal by 60\nrestart n2\nrun 1s");
 
   EXPECT_THAT(run.why("panic").sentence,
-              AllOf(StartsWith("After n2 crashed and n2's file was truncated, n2 stops"),
-                    HasSubstr("has lost entries that it had acknowledged")));
+              AllOf(StartsWith("n2 stops"), HasSubstr("has lost entries that it had acknowledged"),
+                    HasSubstr("It took both faults")));
 }
 
 TEST(PlainNames, AMissingRuleIsExplainedByWhatItPrevents) {

@@ -4,6 +4,7 @@
 #include "replay/flag_spelling.h"
 #include "script/runs/run_file.h"
 #include "tests/debugger/why/explained_run.h"
+#include "why/answer_json.h"
 #include "why/question/readings.h"
 #include "why/remedy_search.h"
 
@@ -106,9 +107,9 @@ TEST(Remedies, RequiringALeaderTurnsASilentWatchIntoAnError) {
 
   EXPECT_EQ(remedy.verdict, Remedy::Verdict::Replaces);
   EXPECT_THAT(to_text(answer),
-              AllOf(HasSubstr("it does not require a leader"),
-                    HasSubstr("canceled with \"no leader\""), HasSubstr(remedy.command)));
-  EXPECT_THAT(to_json(answer), HasSubstr(R"("remedies":[{"name":"require-leader",)"));
+              AllOf(HasSubstr("not require a leader"), HasSubstr("canceled with \"no leader\""),
+                    HasSubstr(remedy.command)));
+  EXPECT_THAT(json_line(json_of(answer)), HasSubstr(R"("remedies":[{"name":"require-leader",)"));
   EXPECT_THAT(to_markdown(answer, ""),
               HasSubstr("- **clientv3.WithRequireLeader** turns it into an error."));
   enter_remedy(run, remedy);
@@ -156,8 +157,7 @@ TEST(Remedies, ALongerTokenTtlSavesARetry) {
       "--auth-token-ttl 5");
   const WhyAnswer answer = run.why("request");
 
-  EXPECT_THAT(to_text(answer),
-              AllOf(HasSubstr("need a new token"), HasSubstr("not been used for 5 s")));
+  EXPECT_THAT(to_text(answer), AllOf(HasSubstr("need a new token"), HasSubstr("5 s without use")));
   EXPECT_EQ(remedy_named(answer, "auth-token-ttl").verdict, Remedy::Verdict::Prevents);
 }
 
@@ -268,7 +268,7 @@ TEST(Remedies, AShorterTtlFreesTheLockOfAKilledHolder) {
       "lock m --ttl=30 --name a\nlock m --name b --client=c2 &\nrun 1s\ncancel a --kill\nrun 35s");
   const WhyAnswer answer = run.why("slow request c2:2");
 
-  EXPECT_THAT(answer.sentence, HasSubstr("which renews it, was killed"));
+  EXPECT_THAT(answer.sentence, HasSubstr("had ended"));
   EXPECT_TRUE(remedy_named(answer, "shorter-lease-ttl").helps());
 }
 

@@ -140,7 +140,7 @@ class Subject(unittest.TestCase):
 class Chain(unittest.TestCase):
     def test_figure_8_names_the_majority_and_the_last_partition(self):
         answer = why(FIGURE_8)
-        self.assertRegex(answer["answer"], "term 4, a majority had it.*n5 could still win.*term 3")
+        self.assertRegex(answer["answer"], "n5 could win.*term 3.*leader of term 4, with entry 7")
         last = int(re.findall(r"(\d+) \S+ +fault +cut", after(FIGURE_8, "events fault cut"))[-1])
         self.assertIn(f"without {last}", [one["command"] for one in answer["what_if"]])
 
@@ -151,11 +151,12 @@ class Chain(unittest.TestCase):
             " ; watch k --user=svc:pw ; user delete svc --user=root:pw ; crash n1 ; restart n1 ; run 10s"
         )
         for rest in ("", " ; put k 1 --user=root:pw ; run 1s"):
-            self.assertRegex(why(stage + rest, "w1")["answer"], "its login failed.*user delete svc")
+            self.assertRegex(why(stage + rest, "w1")["answer"], "authenticate svc. failed.*user delete svc")
 
     def test_a_fault_that_has_ended_is_dated(self):
         stage = f"{START} ; hold n2->n3 ; put a 1 --endpoints=n2 ; release ; run 1s"
-        self.assertRegex(in_detail(why(stage, "r1")), r"are held\. That was the state at step \d+; the fault ended")
+        fault = next(one for one in why(stage, "r1")["facts"] if one["kind"] == "holds-link")
+        self.assertAlmostEqual((fault["until"] - fault["time"]) / 1e9, 5, delta=0.1)
 
     def test_a_failed_campaign_leads_to_the_crash_of_its_endpoint(self):
         stage = (
@@ -171,7 +172,7 @@ class Chain(unittest.TestCase):
             f"{START} ; lease grant 5 ; as c2: lease keep-alive L1 --name renewer --endpoints=n1,n2,n3 ; run 1s"
             " ; crash n1 ; crash n2 ; crash n3 ; run 10s ; restart n1 ; restart n2 ; restart n3 ; run 12s"
         )
-        self.assertIn("gave up", why(stage, "renewer")["answer"])
+        self.assertIn("stopped renewing", why(stage, "renewer")["answer"])
 
     def test_what_if_leaves_out_a_timed_or_conditional_fault(self):
         stage = f"{START} ; partition n2 for 1s ; when n1:received crash n1 for 2s ; put a 1 --endpoints=n1 & ; run 4s"
@@ -210,7 +211,7 @@ class Result(unittest.TestCase):
 
     def test_a_member_that_was_removed_while_down_is_no_missing_voter(self):
         stage = f"{START} ; crash n1 ; run 6s ; member remove n1 --endpoints=n3 ; crash n2 ; run 5s"
-        self.assertRegex(why(stage, "no leader")["answer"], "but n2 is down")
+        self.assertRegex(why(stage, "no leader")["answer"], "needs from n2 and n3")
 
     def test_a_success_names_what_decided_it(self):
         auth = "user add root:pw ; user grant-role root root ; auth enable"
@@ -218,11 +219,11 @@ class Result(unittest.TestCase):
         for stage, question, part in (
             ("txn if then txn 'if value(\"a\") != \"1\" then else put a 1'", "request", "a does not exist"),
             (f"{auth} ; put a 1 --user=root:pw", "request", "role root"),
-            (f"{leased} ; run 8s ; get k --prefix", "request", "L1, which expired"),
+            (f"{leased} ; run 8s ; get k --prefix", "request", "no renewal of L1"),
             (f"{leased} ; lease grant 60 ; put k1 v --lease=L2 ; run 8s ; get k1", "request", "its latest put"),
-            (f"{leased} ; crash n1 ; put k1 w --endpoints=n1 ; run 8s", "key k1", "L1, which expired"),
+            (f"{leased} ; crash n1 ; put k1 w --endpoints=n1 ; run 8s", "key k1", "no renewal of L1"),
             (f"{leased} ; watch k1 ; run 1s", "w1", "lease L1"),
-            ("put a 1 ; put b 1 ; compaction 3 ; get a", "request", "keeps the latest"),
+            ("put a 1 ; put b 1 ; compaction 3 ; get a", "request", "kept the latest"),
         ):
             with self.subTest(stage):
                 self.assertIn(part, why(f"{START} ; {stage}", question)["answer"])

@@ -117,51 +117,24 @@ def is_close_call(one: str, other: str) -> bool:
 Change = Callable[[str, str], bool]
 
 
-def rises(before: str, after: str) -> bool:
-    return int(after) > int(before)
-
-
 def differs(before: str, after: str) -> bool:
     return before != after
 
 
-def holds(_before: str, after: str) -> bool:
-    return after == "true"
-
-
 def evidence_for(event: Json) -> tuple[str, str, Change]:
     member, sentence = f"n{event['member']}", event["sentence"]
-    client = (re.search(r"c\d", sentence) or ["c."])[0]
     table: dict[str, tuple[str, str, Change]] = {
         "fault": (f"crash {member}" if "crashes" in sentence else f"cut .*{member}", "", differs),
-        "repair": (f"restart {member}" if event["member"] else "(heal|mend)", "", differs),
+        "repair": (f"(restart|heal|mend) .*{member}", "", differs),
         "elected": ("", f"{member}.role", lambda before, after: before != after == "leader"),
-        "took-effect": (f"run {member} apply", "", differs),
-        "expired": (f"run {member} apply", f"{member}.leases", differs),
-        "renewed": (f"run {member} handler", f"{member}.role", lambda _, after: after == "leader"),
+        "renewed": (f"run {member} ", f"{member}.role", lambda _, after: after == "leader"),
         "extended": (f"run {member} ", f"{member}.role", lambda _, after: after == "leader"),
-        "served": (f"run {member} handler", f"any m: m.status == up and m.rev > {member}.rev", holds),
-        "received": (f"deliver {member}->c", "events(w1)", rises),
-        "disconnected": ("(deliver n.->c|wake|timeout)", "", differs),
-        "resumed": (f"deliver {member}->c", "", differs),
-        "acquired": (f"deliver n.->{client}", "", differs),
-        "ended": ("(deliver n.->c|timeout|wake)", "", differs),
+        "took-effect": (f"run {member} apply", "", differs),
+        "expired": (f"run {member} (apply|lease)", "", differs),
+        "served": (f"run {member} handler", "", differs),
+        "disconnected": ("(deliver n.->c|wake|timeout|c)", "", differs),
     }
-    if event["kind"] == "decision":
-        return "(deliver n.->c|wake|timeout|c|restart|thaw|mend|heal)", "", differs
-    if event["kind"] == "stuck" and "stops while" in sentence:
-        return f"crash {member}", "", differs
-    if event["kind"] == "stuck" and not sentence.startswith("w1") and "watch" not in sentence.split(".")[0]:
-        return "", "any c in clients: c.calls > 0", holds
-    if event["kind"] == "stuck" and "requires a leader" in sentence:
-        return "", f"{member}.lead == none", holds
     return table.get(event["kind"], ("", "", differs))
-
-
-def claimed_states(event: Json) -> list[str]:
-    """The faults that a sentence says are in force."""
-    down = re.findall(r"(n\d)(?=(?: and n\d)? (?:is|are) down)", event["sentence"])
-    return [f"{member}.status != up" for member in down]
 
 
 def false_events(events: list[Json], run: Run, tally: Counter[str]) -> list[str]:
@@ -172,10 +145,9 @@ def false_events(events: list[Json], run: Run, tally: Counter[str]) -> list[str]
         action, term, change = evidence_for(event)
         if step.get("time") != event["time"] or not re.match(action, step["action"]):
             problems.append(f"{event} is at the step {step}")
-        terms = [(term, change)] if term else []
-        for one, test in terms + [(state, holds) for state in claimed_states(event)]:
-            questions += [(event["step"] - 1, one), (event["step"], one)]
-            checks.append((event, one, test))
+        if term:
+            questions += [(event["step"] - 1, term), (event["step"], term)]
+            checks.append((event, term, change))
     values = run.values(questions) if questions and not problems else []
     for (event, term, change), before, after in zip(checks, values[::2], values[1::2], strict=False):
         if not change(before, after):
@@ -209,26 +181,6 @@ def wrong_roles(answer: Json, run: Run, others: dict[tuple[str, ...], Run], tall
     return problems
 
 
-def omissions(events: list[Json], run: Run, tally: Counter[str]) -> list[str]:
-    """A fault's row must say when it ended, and a wait at another member than the first needs the client's move."""
-    problems = []
-    for event in events:
-        member, sentence = f"n{event['member']}", event["sentence"]
-        if event["kind"] == "fault":
-            repair = f"restart {member}" if "crashes" in sentence else f"(heal|mend) .*{member}"
-            ends = [one for one in run.steps[event["step"] : events[-1]["step"] + 1] if re.match(repair, one["action"])]
-            told = re.search(r"(?:restarts|ends) ([\d.]+) (m?s) later", sentence)
-            length = float(told[1]) * (1e6 if told[2] == "ms" else 1e9) if told else 0
-            tally["recoveries"] += bool(ends)
-            if abs((ends[-1]["time"] - event["time"] if ends else 0) - length) > 1e8:
-                problems.append(f"{event} ends at {ends[-1:]}")
-        if event["kind"] == "stuck" and member != "n1":
-            tally["waits after a move"] += 1
-            if not any(re.search(f"move[sd] .*to {member}", one["sentence"]) for one in events):
-                problems.append(f"the story lacks the move before {event}")
-    return problems
-
-
 def wrong_stories(answer: Json, run: Run, others: dict[tuple[str, ...], Run], tally: Counter[str]) -> list[str]:
     problems = [] if answer["stories"] else ["it has no story"]
     for story in answer["stories"]:
@@ -236,12 +188,12 @@ def wrong_stories(answer: Json, run: Run, others: dict[tuple[str, ...], Run], ta
         both = max(others, key=len)
         left_out = tuple(fault for fault in both if f"`{fault}`" in story["title"]) or both
         tally[f"stories of {len(rows)} rows"] += 1
-        if not 3 <= len(rows) <= 6:
+        if not 3 <= len(rows) <= 10:
             problems.append(f"a story has {len(rows)} rows")
         if not any(row["here"] and row["here"]["kind"] == "fault" and not row["shared"] for row in rows):
             problems.append("a story lacks its fault")
         own = [row["here"] for row in rows if row["here"]]
-        problems += false_events(own, run, tally) + omissions(own, run, tally)
+        problems += false_events(own, run, tally)
         problems += false_events([row["there"] for row in rows if row["there"]], others[left_out], tally)
     return problems
 

@@ -42,8 +42,7 @@ TEST(Triggers, AFailureThatOnlyChangesWithoutItsFaultSaysWhenItGoesAway) {
           HasSubstr(
               "Without the partition, the put fails (context deadline exceeded) but takes effect."),
           HasSubstr("Without any fault, the put succeeds."),
-          HasSubstr("The put is lost. Entry 5 lost its place"),
-          Not(HasSubstr("waits at n1. Entry 5 lost"))));
+          HasSubstr("a later leader's entry at index 5")));
 }
 
 TEST(Triggers, TwoFaultsThatAreEachEnoughAreBothNamed) {
@@ -183,7 +182,7 @@ TEST(Measures, AFaultThatProlongsALeaseIsItsTrigger) {
 TEST(Measures, AFileThatExceedsItsQuotaSaysSo) {
   const std::string puts = "repeat 12 put k% " + std::string(4'000, 'v');
   EXPECT_THAT(ExplainedRun(puts + "\nrun 1s", "--quota-backend-bytes 50000").why("size").sentence,
-              HasSubstr("exceeds the quota of 50000 bytes"));
+              HasSubstr("exceeds its quota of 50000 bytes"));
   EXPECT_THAT(ExplainedRun(puts).why("size").sentence, Not(HasSubstr("quota")));
 }
 

@@ -10,7 +10,7 @@
 #include "session/add_ons.h"
 #include "session/file_session.h"
 #include "tests/gui/scene/shown_run.h"
-#include "why/question/inquiry.h"
+#include "why/question/subjects.h"
 #include "why/question/world_facts.h"
 
 namespace orrery::script {
@@ -70,11 +70,11 @@ TEST(Extending, TheQuestionFindsTheStepThatBeganTheTerm) {
     return console.interpreter.world_at(step).member(1).running().raft.term();
   };
   // The page's topic is not among TopicKinds.
-  Inquiry inquiry(console.interpreter.timeline(), MemberStateTopic{1});
+  Slice slice(console.interpreter.timeline(), MemberStateTopic{1});
 
-  ASSERT_TRUE(ask_about(inquiry, TermTopic{1}));
+  ASSERT_TRUE(ask_about(slice, TermTopic{1}));
 
-  const WhyQuestion question = inquiry.take_question();
+  const WhyQuestion question = slice.take_question();
   EXPECT_THAT(question.text, ::testing::StartsWith("Why is n1 in term "));
   EXPECT_LT(term_at(question.position - 1), term_at(question.position));
 }

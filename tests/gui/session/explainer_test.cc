@@ -392,6 +392,20 @@ TEST_F(WhyInTheWindow, BothRunsHaveAColumnInTheLargeViewAndTheOtherHasItsOwnTime
   EXPECT_GT(place_of("At ").left(), 400);
 }
 
+TEST_F(WhyInTheWindow, AWidePanelDrawsTheFactsOfBothRunsAndAFactLeadsToItsStep) {
+  time_out_a_put();
+  ask();
+  EXPECT_THAT(draw("why", {420, 300}).text_twin(), Not(HasSubstr("in the picture")));
+  const scene::Picture picture = draw("why", {1200, 600});
+  EXPECT_THAT(picture.text_twin(),
+              ContainsRegex("This run\n.*in the picture: [^\n]*put.*Without \"partition n3\"\n"));
+  const scene::Rect bounds({}, scene::Size(1200, 600));
+  for (const scene::Shape& shape : picture.shapes)
+    EXPECT_TRUE(bounds.contains(shape.at.centre())) << shape.text;
+  click("why", "Fact 1 in the picture");
+  EXPECT_EQ(on_.position(), why().model().answer.links.front().step);
+}
+
 TEST_F(WhyInTheWindow, TheOtherRunOfAQuestionInThePastReachesThatQuestion) {
   time_out_a_put();
   const std::size_t failed = on_.position();
@@ -426,8 +440,9 @@ TEST_F(WhyInTheWindow, AnElectionNamesTheTimeoutAndTheRivalThatCampaignedFirst) 
   on_.type("cluster 5 --seed 1|until leader != none|settle|partition leader|continue within 10s");
   ask();
   EXPECT_TRUE(holds_alternative<explain::ElectionTopic>(why().model().answer.question.topic));
-  EXPECT_THAT(shown("why"),
-              ContainsRegex("^Why did n5 .*n4 campaigned[^\n]*then n5's election timeout"));
+  EXPECT_THAT(
+      shown("why"),
+      ContainsRegex("^Why did n5 .*n4's election timeout fires.*n5's election timeout fires"));
 }
 
 TEST_F(WhyInTheWindow, ScrollingNeverLeavesThePanelBlankAndNothingLeavesThePanel) {

@@ -245,7 +245,11 @@ void add_program(const client::Program& program, const CallIndex& calls, const R
                  ClientResult& out) {
   out.kind = ResultKind::Ok;
   out.text = program.over ? "has ended" : "is running";
-  if (program.over && program.status != 0 && !program.lines.empty()) {
+  // A shell reports a signal as a status above this. The program's last line is then no error.
+  constexpr int kLastExitStatus = 128;
+  if (program.over && program.status > kLastExitStatus) {
+    out.text = "was killed";
+  } else if (program.over && program.status != 0 && !program.lines.empty()) {
     out.kind = ResultKind::Failed;
     out.error = program.lines.back().text;
     out.text = narration::describe_error({.code = Errc::Unavailable, .detail = out.error});

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "why/question/topics.h"
 
 namespace orrery::explain {
 namespace {

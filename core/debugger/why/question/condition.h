@@ -31,4 +31,7 @@ struct WhyCondition {
 Result<WhyQuestion> question_about_condition(const sim::Timeline& timeline,
                                              const ConditionTopic& topic);
 
+// The check of a ConditionFalseOutcome.
+OutcomeCheck check_condition(const ConditionTopic& topic, const sim::World& world);
+
 }  // namespace orrery::explain

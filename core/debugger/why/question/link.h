@@ -1,11 +1,12 @@
 // WhyLink is one link of an answer to Why?: a sentence, its step, its source line and the panel that shows it.
-//   in: inquiry.cc
+//   in: slice.cc
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <string>
 
+#include "narration/fact.h"
 #include "narration/narration.h"
 
 namespace orrery::explain {
@@ -21,6 +22,32 @@ enum class LinkRole : std::uint8_t {
   Outcome,     // the end of a chain that is about no harm
   Mistake,     // the first handler of a student's Raft that broke a rule
 };
+
+// The groups of facts, by which a story colors its rows and `why --json` names them.
+enum class FactGroup : std::uint8_t {
+  Fault,
+  Repair,
+  FaultyLine,
+  Elected,
+  Deposed,
+  Sent,
+  Stuck,     // something waits, or is lost
+  Decision,  // of a client or a member
+  Served,    // a member serves a read
+  TookEffect,
+  Ended,
+  Disconnected,
+  Resumed,
+  Received,
+  Renewed,
+  Extended,  // a new leader restarts a lease's TTL
+  Expired,
+  Acquired,
+  Result,
+};
+
+// An answer with too many facts moves the lightest to its details.
+enum class FactWeight : std::uint8_t { Detail, Plain, Deciding, InOpening };
 
 struct WhyLink {
   LinkRole role = LinkRole::Spread;
@@ -39,6 +66,10 @@ struct WhyLink {
   Nanos time = {};
   bool is_of_state =
       false;  // it describes how things stand, so the code of its step has nothing to do with it
+
+  narration::Fact fact = {};
+  FactGroup group = FactGroup::Decision;
+  FactWeight weight = FactWeight::Plain;
 
   bool is_tested() const { return !test.empty(); }
   friend bool operator==(const WhyLink&, const WhyLink&) = default;

@@ -9,8 +9,8 @@
 #include "trace/blocker.h"
 #include "trace/lease_names.h"
 #include "trace/request_text.h"
+#include "why/question/condition.h"
 #include "why/question/lock_wait.h"
-#include "why/question/topics.h"
 
 namespace orrery::explain {
 namespace {

@@ -14,10 +14,7 @@
 #include "trace/event_index.h"
 #include "trace/step_subject.h"
 #include "why/question/condition.h"
-#include "why/question/leadership.h"
-#include "why/question/topics.h"
-#include "why/question/write_origin.h"
-#include "why/steps/why.h"
+#include "why/question/subjects.h"
 
 namespace orrery::explain {
 namespace {
@@ -52,9 +49,9 @@ std::optional<WhyTopic> request_ended_by(const narration::StepScene& scene) {
   return out;
 }
 
-std::optional<WhyTopic> topic_ended_by(Inquiry& inquiry, std::size_t step) {
-  const sim::Action action = inquiry.run().action_before(step);
-  const narration::StepScene scene(inquiry.world_at(step - 1), action, inquiry.world_at(step));
+std::optional<WhyTopic> topic_ended_by(Slice& slice, std::size_t step) {
+  const sim::Action action = slice.run().action_before(step);
+  const narration::StepScene scene(slice.world_at(step - 1), action, slice.world_at(step));
   if (!narration::new_holders_text(scene.before, scene.after).empty())
     return LockTopic{.name = narration::most_holders(scene.after).back(), .is_about_holders = true};
   if (auto request = request_ended_by(scene)) return request;
@@ -69,59 +66,55 @@ std::optional<WhyTopic> topic_ended_by(Inquiry& inquiry, std::size_t step) {
     return ElectionTopic{.term = scene.is->raft.term()};
   }
   if (scene.is->lessor.leases().size() >= scene.was->lessor.leases().size()) return std::nullopt;
-  const LeaseId lease = revoked_lease(origin_of_step(inquiry, step));
+  const LeaseId lease = revoked_lease(write_of_step(slice, step));
   const bool is_gone =
       lease != LeaseId(0) && sim::find_furthest(scene.after)->lessor.find(lease) == nullptr;
   return is_gone ? std::optional<WhyTopic>(LeaseTopic{lease}) : std::nullopt;
 }
 
-// A sentence after a space, if a member has lost its leader or campaigns while no election can succeed.
-std::string explain_futile_campaign(Inquiry& inquiry, std::size_t step) {
-  const sim::Action action = inquiry.run().action_before(step);
-  const auto* run = get_if<sim::RunLane>(&action);
-  const server::VolatileState* memory =
-      run == nullptr ? nullptr : sim::find_running(inquiry.world_at(step), run->member);
-  if (memory == nullptr || run->lane.kind != server::LaneKind::Node ||
-      memory->raft.leader() != NodeId(0))
-    return {};
-  const trace::Obstacle obstacle = obstacle_to_any_quorum(inquiry.world_at(step));
-  if (obstacle.empty()) return {};
-  inquiry.move_to(step);
-  return " " + explain_missing_quorum(inquiry, obstacle);
-}
-
 // Explains a step by the messages and lanes that led to it.
-void conclude_step(Inquiry& inquiry, std::size_t step) {
-  const narration::Answer answer = narration::why(inquiry.run(), step);
-  const std::string what = answer.causes.empty() ? "" : answer.causes.back().text;
-  inquiry.ask(
-      what.empty() ? text("Why did step {} happen?", step) : text("Why did this happen? {}", what),
-      text("step {}", step));
-  if (step != 0) {
-    inquiry.involve(
-        trace::subject_of(inquiry.world_at(step - 1), inquiry.run().action_before(step)).lease);
-  }
-  inquiry.add_causes_of(step);
-  const std::string quorum = step == 0 ? "" : explain_futile_campaign(inquiry, step);
-  inquiry.conclude(answer.text + quorum, LinkRole::Outcome, step, "", {});
+void ask_about_step(Slice& slice, std::size_t step) {
+  slice.move_to(step);
+  slice.conclude_step(step);
+  slice.ask(text("Why did step {} happen?", step), text("step {}", step));
+  if (step == 0) return;
+  const sim::Action action = slice.run().action_before(step);
+  const narration::StepScene scene(slice.world_at(step - 1), action, slice.world_at(step));
+  const std::string what = narration::narrate(scene.before, action, scene.after).sentence.text;
+  if (!what.empty()) slice.ask(text("Why did this happen? {}", what), text("step {}", step));
+  slice.involve(trace::subject_of(scene.before, action).lease);
+  // A member that has lost its leader or campaigns may do so in vain.
+  if (!scene.runs_on(server::LaneKind::Node) || scene.is->raft.leader() != NodeId(0)) return;
+  const std::vector<trace::Blocker> blockers = blockers_of_any_quorum(scene.after);
+  if (blockers.empty()) return;
+  const std::size_t voters = scene.is->raft.cluster().voters.ids().size();
+  slice
+      .add_state("quorum-out-of-reach", step, {scene.member},
+                 {{"needed", raft::majority_of(voters)}, {"voters", voters}})
+      .remarks();
+  slice.suspect(blockers, step);
 }
 
-Result<void> answer_topic(Inquiry& inquiry) {
-  const WhyTopic topic = inquiry.topic();
+Result<void> answer_topic(Slice& slice) {
+  const WhyTopic topic = slice.topic();
   const auto not_here = []() -> Result<void> {
     return fail(Errc::InvalidArgument, "this question needs the run from its first step");
   };
   return visit(Overloaded{[&](const ViolationTopic&) { return not_here(); },
                           [&](const ConditionTopic&) { return not_here(); },
-                          [&](const auto& one) { return ask_about(inquiry, one); }},
+                          [&](const StepTopic&) {
+                            ask_about_step(slice, slice.position());
+                            return Result<void>();
+                          },
+                          [&](const auto& one) { return ask_about(slice, one); }},
                topic);
 }
 
-Result<WhyQuestion> answered(Inquiry inquiry) {
-  const auto done = answer_topic(inquiry);
-  if (inquiry.is_canceled()) return question_canceled();
+Result<WhyQuestion> answered(Slice slice) {
+  const auto done = answer_topic(slice);
+  if (slice.is_canceled()) return question_canceled();
   if (!done) return fail(done.error());
-  return inquiry.take_question();
+  return slice.take_question();
 }
 
 Result<WhyQuestion> question_about_step(const sim::Timeline& timeline, const StepTopic& topic,
@@ -132,16 +125,16 @@ Result<WhyQuestion> question_about_step(const sim::Timeline& timeline, const Ste
         Errc::NotFound,
         text("expected a step number from 1 to {}, the last step of this timeline branch", length));
   }
-  Inquiry inquiry(timeline, topic, progress_callback);
-  inquiry.move_to(topic.step);
-  if (Inquiry lost = inquiry; topic.step != 0 && ask_about_lost_entry(lost, topic.step))
+  Slice slice(timeline, topic, progress_callback);
+  slice.move_to(topic.step);
+  if (Slice lost = slice; topic.step != 0 && ask_about_lost_entry(lost, topic.step))
     return lost.take_question();
-  if (const auto ended = topic.step == 0 ? std::nullopt : topic_ended_by(inquiry, topic.step)) {
-    Inquiry about_thing = inquiry;
+  if (const auto ended = topic.step == 0 ? std::nullopt : topic_ended_by(slice, topic.step)) {
+    Slice about_thing = slice;
     about_thing.topic() = *ended;
     if (auto question = answered(std::move(about_thing))) return question;
   }
-  return answered(std::move(inquiry));
+  return answered(std::move(slice));
 }
 
 // The member that the topic names, if it is of a kind that can name one.
@@ -155,11 +148,6 @@ std::optional<std::uint32_t> member_in(const WhyTopic& topic) {
 }
 
 }  // namespace
-
-Result<void> ask_about(Inquiry& inquiry, const StepTopic& /*topic*/) {
-  conclude_step(inquiry, inquiry.position());
-  return {};
-}
 
 Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t member,
                                   std::string_view name) {
@@ -206,14 +194,14 @@ Result<WhyQuestion> question_about(const sim::Timeline& timeline, const WhyTopic
     return fail(Errc::NotFound,
                 text("there is no member n{}: the members are n1 to n{}", member, members));
   }
-  return answered(Inquiry(timeline, topic, progress_callback));
+  return answered(Slice(timeline, topic, progress_callback));
 }
 
 UntestedAnswer untested_answer(const sim::Timeline& timeline, const WhyQuestion& question) {
   if (!question.found.sentence.empty()) return question.found;
-  Inquiry inquiry(timeline, question.topic);
-  conclude_step(inquiry, question.position);
-  return inquiry.take_question().found;
+  Slice slice(timeline, question.topic);
+  ask_about_step(slice, question.position);
+  return slice.take_question().found;
 }
 
 }  // namespace orrery::explain

@@ -24,9 +24,7 @@ namespace orrery::explain {
 // What can be said without a replay.
 struct UntestedAnswer {
   std::string sentence;
-  std::vector<WhyLink> links;  // oldest first; the last one is the outcome
-  std::string consequence =
-      {};  // the end of `sentence`, if a tested answer must keep that whatever the cause
+  std::vector<WhyLink> links;  // oldest first, but the last one is the outcome
 
   friend bool operator==(const UntestedAnswer&, const UntestedAnswer&) = default;
 };

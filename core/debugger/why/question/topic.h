@@ -1,8 +1,6 @@
 // WhyTopic is what a question is about, with one type for each kind of question. Member 0 means that none was named.
-//
-// A type's ask_about() words its question and concludes the inquiry. It gets a copy of the topic, so it may change
-// inquiry.topic(). Violations and conditions have none, because their answers need more than an Inquiry.
-//   in: topic.cc, question.cc, about_*.cc
+// subjects.h turns a topic into a question.
+//   in: topic.cc
 //   units: a step is identified by the timeline position that it leads to
 #pragma once
 
@@ -17,8 +15,6 @@
 
 namespace orrery::explain {
 
-class Inquiry;
-
 // What the user said that they expected. If the run agrees with them, the answer begins by saying so.
 enum class UserExpects : std::uint8_t {
   Unsaid,   // the thing's state decides the question
@@ -30,7 +26,6 @@ struct StepTopic {
   std::size_t step = 0;
   friend bool operator==(const StepTopic&, const StepTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const StepTopic& topic);
 
 struct ViolationTopic {
   std::string invariant = {};  // empty = the one that the run opens with
@@ -41,7 +36,6 @@ struct PanicTopic {
   std::uint32_t member = 0;
   friend bool operator==(const PanicTopic&, const PanicTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const PanicTopic& topic);
 
 // -- requests and watches
 
@@ -51,14 +45,12 @@ struct RequestTopic {
   UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const RequestTopic&, const RequestTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const RequestTopic& topic);
 
 // Why the request took as long as it did, whatever its result.
 struct SlowRequestTopic {
   RequestTopic request;
   friend bool operator==(const SlowRequestTopic&, const SlowRequestTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const SlowRequestTopic& topic);
 
 // The user expected the request to fail.
 struct AllowedRequestTopic {
@@ -66,7 +58,6 @@ struct AllowedRequestTopic {
 
   friend bool operator==(const AllowedRequestTopic&, const AllowedRequestTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const AllowedRequestTopic& topic);
 
 struct WatchTopic {
   std::uint32_t client = 0;
@@ -74,7 +65,6 @@ struct WatchTopic {
   std::size_t created = 0;  // for a real client, the step that created the watch; otherwise 0
   friend bool operator==(const WatchTopic&, const WatchTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const WatchTopic& topic);
 
 // The user expected an event, even if the watch did all that it was asked to.
 struct MissedEventTopic {
@@ -82,7 +72,6 @@ struct MissedEventTopic {
   std::string key = {};  // empty = of any key
   friend bool operator==(const MissedEventTopic&, const MissedEventTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const MissedEventTopic& topic);
 
 // Why the last event of the key came without the previous value.
 struct PreviousValueTopic {
@@ -90,7 +79,6 @@ struct PreviousValueTopic {
   std::string key = {};  // empty = of any key
   friend bool operator==(const PreviousValueTopic&, const PreviousValueTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const PreviousValueTopic& topic);
 
 enum class EventSurprise : std::uint8_t { Unexpected, Repeated, Late };
 
@@ -102,7 +90,6 @@ struct ReceivedEventTopic {
 
   friend bool operator==(const ReceivedEventTopic&, const ReceivedEventTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const ReceivedEventTopic& topic);
 
 // -- the store
 
@@ -112,7 +99,6 @@ struct KeyTopic {
   UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const KeyTopic&, const KeyTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const KeyTopic& topic);
 
 struct LeaseTopic {
   LeaseId id;
@@ -120,7 +106,6 @@ struct LeaseTopic {
   std::string renewer = {};  // set if the user named the program that keeps it alive
   friend bool operator==(const LeaseTopic&, const LeaseTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const LeaseTopic& topic);
 
 // A lock, or the election of `elect` programs.
 struct LockTopic {
@@ -129,21 +114,18 @@ struct LockTopic {
 
   friend bool operator==(const LockTopic&, const LockTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const LockTopic& topic);
 
 struct CompactionTopic {
   std::uint32_t member = 0;
   UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const CompactionTopic&, const CompactionTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const CompactionTopic& topic);
 
 // The size of the backend's file.
 struct FileSizeTopic {
   std::uint32_t member = 0;
   friend bool operator==(const FileSizeTopic&, const FileSizeTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const FileSizeTopic& topic);
 
 // -- Raft
 
@@ -153,41 +135,35 @@ struct EntryTopic {
   UserExpects expected = UserExpects::Unsaid;  // Present: that it is committed
   friend bool operator==(const EntryTopic&, const EntryTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const EntryTopic& topic);
 
 struct SnapshotTopic {
   std::uint32_t member = 0;
   UserExpects expected = UserExpects::Unsaid;
   friend bool operator==(const SnapshotTopic&, const SnapshotTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const SnapshotTopic& topic);
 
 struct MemberStateTopic {
   std::uint32_t member = 0;
   friend bool operator==(const MemberStateTopic&, const MemberStateTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const MemberStateTopic& topic);
 
 struct ElectionTopic {
   Term term = {};                              // 0 = the latest
   UserExpects expected = UserExpects::Unsaid;  // Present: that there is a leader
   friend bool operator==(const ElectionTopic&, const ElectionTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const ElectionTopic& topic);
 
 // Why the member is not the leader.
 struct CandidateTopic {
   std::uint32_t member = 0;
   friend bool operator==(const CandidateTopic&, const CandidateTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const CandidateTopic& topic);
 
 // The user expected an election, or that the member would step down.
 struct LeaderStayedTopic {
   std::uint32_t member = 0;
   friend bool operator==(const LeaderStayedTopic&, const LeaderStayedTopic&) = default;
 };
-Result<void> ask_about(Inquiry& inquiry, const LeaderStayedTopic& topic);
 
 // -- conditions
 

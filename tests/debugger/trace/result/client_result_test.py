@@ -36,7 +36,10 @@ class ClientResult(unittest.TestCase):
             typed = "\n".join([*lines, "scenario", "why r1 --details", ""])
             printed = subprocess.run([ORRERY, "console"], input=typed, text=True, capture_output=True, check=False).stdout
             with self.subTest(lines=lines):
-                for why, result in [("It may still take", "; no effect so far\n"), ("can no longer take", "; no effect\n")]:
+                for why, result in [
+                    (". The put may still take", "; no effect so far\n"),
+                    ("The put has no effect", "; no effect\n"),
+                ]:
                     if why in printed:
                         seen.add(why)
                         self.assertIn(result, printed)

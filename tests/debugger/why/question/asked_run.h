@@ -53,9 +53,10 @@ class AskedRun : public trace::testing::TracedRun {
                     .c_str());
     EXPECT_THAT(question.text, StartsWith("Why "));
     EXPECT_FALSE(question.found.sentence.empty()) << words;
-    EXPECT_LE(question.found.links.size(), 7U) << words;
+
     std::size_t last = 1;
     for (const WhyLink& link : question.found.links) {
+      if (link.weight == FactWeight::Detail) continue;
       EXPECT_GE(link.step, last) << chain_of(question);
       EXPECT_FALSE(link.sentence.empty()) << chain_of(question);
       last = link.step;

@@ -12,12 +12,19 @@ std::string sentence_of(std::string_view lines, std::string_view words,
   return AskedRun(lines, cluster).ask(words).found.sentence;
 }
 
+// The opening and the facts, among which are the faults.
+std::string facts_of(std::string_view lines, std::string_view words,
+                     std::string_view cluster = "3") {
+  const WhyQuestion question = AskedRun(lines, cluster).ask(words);
+  return question.found.sentence + "\n" + chain_of(question);
+}
+
 // -- leadership
 
 TEST(Origins, AMemberThatHasNotAppliedItsLogCountsNoVoters) {
   EXPECT_THAT(sentence_of("crash n1\nrestart n1", "leader", "1"), HasSubstr("not yet learned"));
-  EXPECT_THAT(sentence_of("crash n1\nrestart n1\nfreeze n1", "leader", "1"),
-              AllOf(HasSubstr("n1 is paused"), ::testing::Not(HasSubstr("of 0 voters"))));
+  EXPECT_THAT(facts_of("crash n1\nrestart n1\nfreeze n1", "leader", "1"),
+              AllOf(HasSubstr("n1's process is paused"), ::testing::Not(HasSubstr("of 0 voters"))));
 }
 
 TEST(Origins, AMemberThatReturnsWithAHigherTermDeposesTheLeader) {
@@ -26,29 +33,27 @@ TEST(Origins, AMemberThatReturnsWithAHigherTermDeposesTheLeader) {
     const AskedRun run(text("partition n2\n{}\nrun 5s\nheal\nrun 5s", meanwhile), "3 --as v3.4");
     const WhyQuestion question = run.ask("leader");
     EXPECT_THAT(question.text, StartsWith("Why did n1 stop being the leader"));
-    EXPECT_THAT(question.found.sentence,
-                AllOf(StartsWith("n2 raised its term"), HasSubstr("Pre-vote is off.")));
+    EXPECT_THAT(question.found.sentence, AllOf(HasSubstr("n2 campaigned and raised its term"),
+                                               HasSubstr("Pre-vote is off")));
   }
 }
 
 TEST(Origins, ALeaderThatRestartedDidNotMissItsOwnHeartbeat) {
   AskedRun run("put a 1\ncrash n1\nrestart n1\nrun 100ms", "1");
-  EXPECT_THAT(run.ask("leader").found.sentence,
-              StartsWith("The leader n1 crashed, and restarted as a follower."));
+  EXPECT_THAT(run.ask("leader").found.sentence, HasSubstr("leader n1 stopped running"));
   run.play("settle election");
-  EXPECT_THAT(run.ask("leader").found.sentence,
-              StartsWith("The leader n1 crashed, and restarted as a follower."));
+  EXPECT_THAT(run.ask("leader").found.sentence, HasSubstr("leader n1 stopped running"));
 }
 
 TEST(Origins, EachWayToLoseALeaderIsNamed) {
   EXPECT_THAT(sentence_of("disk n1 slow 3s\nput a 1 &\nrun 5s", "leader"),
-              HasSubstr("waited for its disk: n1's fsyncs took 3 s"));
+              HasSubstr("n1's Raft loop waited for an fsync"));
   EXPECT_THAT(sentence_of("crash n2\ncrash n3\nrun 8s\nrestart n2\nrun 5s", "leader"),
-              HasSubstr("heard from no quorum for an election timeout: n2 and n3 were down"));
+              HasSubstr("heard from no quorum for an election timeout"));
   EXPECT_THAT(sentence_of("cut n2->n1\ncut n3->n1\nrun 6s", "leader"),
-              StartsWith("The leader n1 stepped down"));
+              HasSubstr("the leader n1 heard from no quorum"));
   const WhyQuestion removed = AskedRun("run 6s\nmember remove n1 --via n2\nrun 5s").ask("leader");
-  EXPECT_THAT(removed.found.sentence, StartsWith("The leader n1 was removed from the cluster."));
+  EXPECT_THAT(chain_of(removed), HasSubstr("n1 was removed from the cluster"));
   EXPECT_THAT(chain_of(removed), HasSubstr("Trigger: c1 sends \"member remove n1\""));
 }
 
@@ -70,25 +75,25 @@ TEST(Origins, AVoterThatWasAddedButNotStartedTakesTheQuorum) {
   const AskedRun run("member add n2 --peer-urls=http://127.0.0.1:22380\nrun 3s\nput a 1", "1");
   for (const char* words : {"request", "leader"}) {
     const WhyQuestion question = run.ask(words);
-    EXPECT_THAT(question.found.sentence,
-                HasSubstr("2 of 2 voters, but n2 was added and has not started"));
+    EXPECT_THAT(question.found.sentence, HasSubstr("n2 was added to the cluster, but"));
     EXPECT_THAT(chain_of(question), HasSubstr("Trigger: c1 sends \"member add n2\""));
   }
 }
 
 TEST(Origins, ALeaderThatStayedIsNotExplainedAsAnElection) {
-  EXPECT_THAT(sentence_of("hold n1 apply\nrun 5s", "no election"),
-              HasSubstr("although n1's apply loop is held"));
+  EXPECT_THAT(facts_of("hold n1 apply\nrun 5s", "no election"),
+              AllOf(HasSubstr("Only missing heartbeats"), HasSubstr("n1's apply loop is paused")));
   EXPECT_THAT(sentence_of("partition n2\nrun 5s\nheal\nrun 3s", "no election"),
               HasSubstr("With pre-vote"));
-  EXPECT_THAT(sentence_of("crash n1\nrun 5s", "no election"), StartsWith("There was an election."));
+  EXPECT_THAT(sentence_of("crash n1\nrun 5s", "no election"),
+              HasSubstr("because the leader n1 stopped running"));
   const WhyQuestion stale = AskedRun("partition n1\nrun 300ms").ask("still leader");
-  EXPECT_THAT(stale.found.sentence, HasSubstr("n1 has not noticed yet"));
+  EXPECT_THAT(stale.found.sentence, HasSubstr("n1 has not yet noticed"));
   EXPECT_EQ(AskedRun("partition n1\nrun 3s").check(stale), "n1 steps down");
 }
 
 TEST(Origins, TheLeaderIsNotSaidToHaveLost) {
-  EXPECT_THAT(sentence_of("", "not n1"), StartsWith("n1 is the leader."));
+  EXPECT_THAT(sentence_of("", "not n1"), StartsWith("n1 became the leader"));
 }
 
 // -- the log
@@ -110,9 +115,9 @@ TEST(Origins, ALaterCrashIsNoReasonForACommit) {
   run.play("put b 1\ncrash n1\nrestart n1\nsettle election");
   const WhyQuestion question = run.ask(text("entry {}", index));
   EXPECT_THAT(question.found.sentence,
-              AllOf(HasSubstr("c1's \"put a 1\""), HasSubstr("had fsynced it")));
+              AllOf(HasSubstr("c1's \"put a 1\""), HasSubstr("on 1 of 1 disks")));
   EXPECT_THAT(chain_of(question),
-              AllOf(HasSubstr("fsyncs"), Not(HasSubstr("crash")), Not(HasSubstr("restart"))));
+              AllOf(HasSubstr("appends"), Not(HasSubstr("crash")), Not(HasSubstr("restart"))));
 }
 
 TEST(Origins, NoDiskIsNoQuorum) {
@@ -126,12 +131,11 @@ TEST(Origins, ASlowRequestNamesItsLongestWaitAndTheFaultBehindIt) {
   const WhyQuestion question =
       AskedRun("disk n2 slow 700ms\ndisk n3 slow 700ms\nput a 1").ask("request");
   EXPECT_THAT(question.text, StartsWith("Why did \"put a 1\" take 70"));
-  EXPECT_THAT(question.found.sentence, HasSubstr("because the fsyncs of n2 and n3 took 700 ms"));
-  EXPECT_THAT(sentence_of("link all latency 20ms\nput a 1", "slow"),
-              HasSubstr("the links between the members added 20 ms of latency"));
-  EXPECT_THAT(sentence_of("crash n1\nget a --via n2", "request"), HasSubstr("because n1 was down"));
-  EXPECT_THAT(sentence_of("disk n3 slow 50ms\nput a 1", "slow"),
-              StartsWith("No fault held it up."));
+  EXPECT_THAT(question.found.sentence, HasSubstr("on 1 of 3 disks"));
+  EXPECT_THAT(facts_of("link all latency 20ms\nput a 1", "slow"),
+              HasSubstr("links between the members add 20 ms of latency"));
+  EXPECT_THAT(facts_of("crash n1\nget a --via n2", "request"), HasSubstr("Trigger: n1 crashes"));
+  EXPECT_THAT(facts_of("disk n3 slow 50ms\nput a 1", "slow"), Not(HasSubstr("Trigger")));
 }
 
 // -- events
@@ -145,7 +149,8 @@ TEST(Origins, AChangeThatTheWatchDidNotAskForIsExplained) {
   EXPECT_THAT(question.found.sentence,
               HasSubstr("revision 3, and w1 asked to start at revision 5"));
   EXPECT_THAT(run.ask("no event for /other").found.sentence, HasSubstr("outside the watched keys"));
-  EXPECT_THAT(run.ask("no event for /s/c").found.sentence, StartsWith("w1 has missed no change"));
+  EXPECT_THAT(run.ask("no event for /s/c").found.sentence,
+              StartsWith("w1 received the put of /s/c"));
   EXPECT_THAT(sentence_of("put k 1\nwatch k &\nsettle", "no event"), HasSubstr("Without --rev"));
   EXPECT_THAT(sentence_of("watch k &\nsettle\ndel k", "no event"), HasSubstr("changed no key"));
 }
@@ -154,7 +159,7 @@ TEST(Origins, AWatchOnAMemberWithoutALeaderSaysWhyItStaysOpen) {
   EXPECT_THAT(
       sentence_of(
           "watch k --via n3 --require-leader=false &\nsettle\npartition n3\nput k 1\nrun 5s", "w1"),
-      HasSubstr("without an error: it does not require a leader"));
+      HasSubstr("without an error, since it does not require a leader"));
 }
 
 TEST(Origins, EachReasonForAMissingPreviousValueIsNamed) {
@@ -173,18 +178,18 @@ TEST(Origins, AnAutomaticCompactionIsToldFromAManualOne) {
   const std::string puts = "put k 1\nput k 2\nput k 3\n";
   EXPECT_THAT(
       sentence_of(puts + "run 6s\nget k --rev 2", "request", "1 --auto-compaction-retention 2s"),
-      HasSubstr("automatic: it keeps 2 s of history"));
+      HasSubstr("which keeps 2 s of history"));
   EXPECT_THAT(
       sentence_of(puts + "compact 4\nrun 1s\ncrash n1\nrestart n1\nsettle election\nget k --rev 2",
                   "request", "1"),
-      HasSubstr("came from c1's \"compact 4\""));
+      HasSubstr("for c1's \"compact 4\""));
 }
 
 TEST(Origins, AFullBackendLeadsToItsContentsAndToTheAlarm) {
   AskedRun run(text("repeat 60 put k {}\nrun 1s\nput x 1\nsettle\nput x 1", std::string(600, 'x')),
                "1 --quota-backend-bytes 60000");
   EXPECT_THAT(run.ask("request").found.sentence,
-              AllOf(HasSubstr("obsolete records"), HasSubstr("auto-compaction is off")));
+              AllOf(HasSubstr("obsolete records"), HasSubstr("Auto-compaction was off")));
   run.play(text("compact {}\nrun 1s\nput x 1",
                 run.world().member(1).running().store.current_revision()));
   EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("only `defrag`"));
@@ -196,7 +201,7 @@ TEST(Origins, ALargerQuotaIsNotSaidToHaveBeenReached) {
   EXPECT_THAT(sentence_of("put a 1\nsettle\ncrash n1\nrestart n1 --quota-backend-bytes "
                           "9000000\nsettle election\nput a 1",
                           "request", "1 --quota-backend-bytes 1000"),
-              AllOf(HasSubstr("its quota of 1000 bytes"), HasSubstr("fits its quota now")));
+              AllOf(HasSubstr("its quota of 1000 bytes"), HasSubstr("its quota again")));
 }
 
 TEST(Origins, ARejectedTokenNamesTheOneThingThatEndedIt) {
@@ -207,11 +212,11 @@ TEST(Origins, ARejectedTokenNamesTheOneThingThatEndedIt) {
                        "w2", cluster);
   };
   EXPECT_THAT(after("user add new:pw --user root:pw", "1 --auth-token jwt"),
-              StartsWith("c1's \"user add new\" raised the auth revision"));
+              HasSubstr("c1's \"user add new\" raised the auth revision"));
   EXPECT_THAT(after("run 5s", "1 --auth-token-ttl 2"),
               AllOf(HasSubstr("after 2 s without use"), Not(HasSubstr("restart"))));
   EXPECT_THAT(after("user passwd root pw --user root:pw", "1"),
-              HasSubstr("c1's \"user passwd root\" did that"));
+              HasSubstr("c1's \"user passwd root\""));
 
   AskedRun run(text("{}put a 1 --user root:pw\nrun 1s", kRoot), "1");
   const std::string token = run.world().member(1).running().auth.tokens().rows().begin()->first;
@@ -220,23 +225,23 @@ TEST(Origins, ARejectedTokenNamesTheOneThingThatEndedIt) {
   get.key = Blob("a");
   run.send_externally(client::ExternalClientRequest{1, 1, get, token});
   const WhyQuestion question = run.ask("request c9:1");
-  EXPECT_THAT(question.found.sentence, StartsWith("n1 has restarted since the login"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("n1 has restarted since the login"));
 }
 
 TEST(Origins, ADenialSaysWhatTheRolesPermitOrWhoRevokedIt) {
   AskedRun run(text("{}put /config/a 1 --user alice:pw", trace::testing::kUsers));
   EXPECT_THAT(run.ask("request").found.sentence,
-              HasSubstr("grant only read on /config/* and readwrite on /jobs/*"));
+              HasSubstr("granted only read on /config/* and readwrite on /jobs/*"));
   run.play("user revoke-role alice worker --user root:pw\nput /jobs/1 1 --user alice:pw");
   EXPECT_THAT(run.ask("request").found.sentence,
               HasSubstr("\"user revoke-role alice worker\" took that permission away"));
 }
 
 TEST(Origins, ARefusedMemberChangeNamesTheMemberThatIsMissing) {
-  EXPECT_THAT(sentence_of(text("run 6s\ncrash n3\nrun 1s\n{}", kAddFourth), "request"),
-              HasSubstr("n3 was down"));
+  EXPECT_THAT(facts_of(text("run 6s\ncrash n3\nrun 1s\n{}", kAddFourth), "request"),
+              HasSubstr("Trigger: n3 crashes"));
   EXPECT_THAT(sentence_of(text("run 6s\n{} --learner\nmember promote n4", kAddFourth), "request"),
-              HasSubstr("n4 was added and had not started"));
+              HasSubstr("n4 was added to the cluster, but had not started"));
 }
 
 // -- keys and members
@@ -244,10 +249,9 @@ TEST(Origins, ARefusedMemberChangeNamesTheMemberThatIsMissing) {
 TEST(Origins, AKeyIsExplainedAsTheUserExpectedIt) {
   AskedRun run("lease grant 60\nput /a/1 v --lease L1\nput /a/2 v\ndel /a/\nget /a/");
   EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("the prefix of 2 keys"));
-  EXPECT_THAT(run.ask("still key /a/1").found.sentence,
-              StartsWith("/a/1 is attached to lease L1, which has"));
+  EXPECT_THAT(run.ask("still key /a/1").found.sentence, HasSubstr("/a/1 is attached to lease L1"));
   EXPECT_THAT(run.ask("still key /a/2").found.sentence, HasSubstr("Without --prefix"));
-  EXPECT_THAT(run.ask("no key /a/2").found.sentence, StartsWith("/a/2 exists."));
+  EXPECT_THAT(run.ask("no key /a/2").found.sentence, HasSubstr("/a/2 = v"));
   run.play("lock m --name a &\nrun 1s");
   EXPECT_THAT(run.ask("key m").found.sentence, HasSubstr("c1's program a"));
 }
@@ -255,14 +259,14 @@ TEST(Origins, AKeyIsExplainedAsTheUserExpectedIt) {
 TEST(Origins, AGetOfARangeOrOfAnOldRevisionSaysWhatItLeavesOut) {
   AskedRun run("put a 1\nput b 1\nput c 1\nget a c");
   EXPECT_THAT(run.ask("request").found.sentence,
-              HasSubstr("has 2 keys. A range excludes its end, c."));
+              HasSubstr("had 2 keys. The range excluded its end, c."));
   run.play("get c --rev 2");
-  EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("did not exist then"));
+  EXPECT_THAT(run.ask("request").found.sentence, HasSubstr("the key c did not exist"));
 }
 
 TEST(Origins, AMemberThatRefusesToStartIsNotSaidToAwaitARestart) {
   const WhyQuestion question = AskedRun("put a 1\nwipe n2\nrestart n2\nrun 1s").ask("n2");
-  EXPECT_THAT(question.found.sentence, StartsWith("n2 started with an empty data directory"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("it started with an empty data directory"));
 }
 
 }  // namespace

@@ -28,11 +28,8 @@ TEST(Question, AWaitIsFollowedToTheLockHolderAndToWhatHoldsThat) {
   run.play("hold n1 commit\nput k v --via n1 &\nrun 1s");
   const WhyQuestion question = run.ask("request");
   EXPECT_EQ(question.text, "Why is \"put k v\" still waiting?");
-  EXPECT_THAT(question.found.sentence, HasSubstr("n1's apply loop waits until the batch tx lock is "
-                                                 "free, but n1's backend commit holds it, "
-                                                 "and n1's backend commit is held"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("until the batch tx lock is free"));
   EXPECT_THAT(chain_of(question), HasSubstr("Trigger: "));
-  EXPECT_THAT(question.found.sentence, StartsWith(run.trace("put k").cause));
 }
 
 TEST(Question, AKeyThatARestartedMemberHasYetToApplyIsNotCalledLost) {
@@ -65,7 +62,7 @@ TEST(Question, AStaleReadLeadsToWhatKeptItsMemberBehind) {
   const std::string rest = "put k new --via n1\nrun 50ms\nget k --consistency s --via n3";
   const WhyQuestion question = AskedRun("put k old\nsettle\nhold n3 apply\n" + rest).ask("request");
   EXPECT_THAT(question.text, HasSubstr("return a stale value?"));
-  EXPECT_THAT(question.found.sentence, HasSubstr("n3's apply loop is held"));
+  EXPECT_THAT(chain_of(question), HasSubstr("Trigger: n3's apply loop is paused"));
 }
 
 TEST(Question, AnErrorCitesTheConditionThatDecidedAndTheCommandBehindIt) {
@@ -85,8 +82,8 @@ TEST(Question, AWatcherOnAPartitionedMemberIsStarvedAndNotJustSynced) {
   AskedRun run(watch + "partition n3\nput k v --via n1\nrun 300ms");
   const WhyQuestion question = run.ask("w1");
   EXPECT_EQ(question.text, "Why has w1 not received the put of k = v?");
-  EXPECT_THAT(question.found.sentence, AllOf(HasSubstr("starved"), HasSubstr("n3 is partitioned")));
-  EXPECT_EQ(run.trace("watch").cause, question.found.sentence);
+  EXPECT_THAT(question.found.sentence, HasSubstr("n3 is at revision 1, and the cluster at 2"));
+  EXPECT_THAT(run.trace("watch").cause, HasSubstr("starved"));
   EXPECT_EQ(question.found.links.front().label, "watch k");
   EXPECT_THAT(chain_of(question), HasSubstr("Trigger: n3 is partitioned"));
   const auto selected =
@@ -112,7 +109,7 @@ TEST(Question, ASilentWatchSaysWhyNoWriteWasForIt) {
   run.play("put /jobs y\nsettle");
   EXPECT_EQ(run.ask("w1").text, "Why did w1 receive the put of /jobs = y?");
   run.play("crash n2\ncrash n3\nput /jobs z --via n1");
-  EXPECT_THAT(run.ask("w1").found.sentence, StartsWith("The write has not taken effect."));
+  EXPECT_THAT(run.ask("w1").found.sentence, HasSubstr("c1's \"put /jobs z\" failed"));
 }
 
 TEST(Question, ACanceledWatchLeadsToTheCompaction) {
@@ -137,7 +134,7 @@ TEST(Question, APutWithoutALeaseDetachesItsKey) {
   for (const char* words : {"request", "key k"})
     EXPECT_THAT(run.ask(words).found.sentence, HasSubstr("detached k from L1"));
   EXPECT_THAT(AskedRun("put k 1\nput k 2").ask("key k").found.sentence,
-              HasSubstr("\"put k 2\", at revision 3"));
+              HasSubstr("\"put k 2\" at revision 3"));
 }
 
 TEST(Question, ALeaseWithATtlOfZeroStillExists) {
@@ -148,7 +145,7 @@ TEST(Question, ALeaseWithATtlOfZeroStillExists) {
   run.play("run 5s");
   const WhyQuestion question = run.ask("L1");
   EXPECT_EQ(question.text, "Why does lease L1 still exist?");
-  EXPECT_THAT(question.found.sentence, HasSubstr("while no leader counts it down"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("no leader counts down the TTL"));
   EXPECT_EQ(AskedRun("lease grant 2\nrun 4s").check(question), "the lease has ended");
 }
 
@@ -162,17 +159,17 @@ TEST(Question, ALeaseThatNobodyRenewsExpiresAlsoInAReplayThatIsALittleLater) {
   EXPECT_THAT(question.found.sentence, HasSubstr("No client sent a keep-alive"));
   EXPECT_EQ(AskedRun("lease grant 2\nrun 1900ms").check(question), "same");
   EXPECT_THAT(AskedRun("lease grant 9\nlease revoke L1").ask("L1").found.sentence,
-              HasSubstr("revoked by c1's"));
+              HasSubstr("c1's \"lease revoke L1\""));
 }
 
 TEST(Question, AMissingKeyIsToldFromADeletedOneEvenAfterACompaction) {
   AskedRun run("put k v\ndel k\nput other 1\nsettle");
-  EXPECT_THAT(run.ask("key k").found.sentence, HasSubstr("deleted by c1's \"del k\""));
-  EXPECT_THAT(run.ask("key never").found.sentence, HasSubstr("No write"));
+  EXPECT_THAT(run.ask("key k").found.sentence, HasSubstr("applied c1's \"del k\""));
+  EXPECT_THAT(run.ask("key never").found.sentence, HasSubstr("no write"));
   run.play("compact 4\nsettle");
-  EXPECT_THAT(run.ask("key k").found.sentence, HasSubstr("deleted by c1's \"del k\""));
+  EXPECT_THAT(run.ask("key k").found.sentence, HasSubstr("applied c1's \"del k\""));
   run.play("partition n3\nput other 2 --via n1");
-  EXPECT_THAT(run.ask("key other on n3").found.sentence, HasSubstr("n3 is behind"));
+  EXPECT_THAT(run.ask("key other on n3").found.sentence, HasSubstr("n3 has applied the log up to"));
 }
 
 // -- the log, members and elections
@@ -180,13 +177,12 @@ TEST(Question, AMissingKeyIsToldFromADeletedOneEvenAfterACompaction) {
 TEST(Question, AnEntryIsNotCommittedWithoutAQuorum) {
   AskedRun run("crash n2\nfreeze n3\nput k v --via n1 &\nrun 300ms");
   const WhyQuestion question = run.ask("no commit");
-  EXPECT_THAT(question.found.sentence,
-              HasSubstr("1 of 3 disks and needs a quorum of 2: n2 is down and n3 is paused"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("1 of 3 disks, and a quorum is 2"));
   EXPECT_EQ(AskedRun("put k v").check(question), "the entry is committed");
   run.play("thaw n3\nrun 100ms");
   EXPECT_THAT(run.ask(text("entry {}", get<EntryTopic>(question.topic).index.value())).text,
               HasSubstr("committed?"));
-  EXPECT_THAT(run.ask("n2").found.sentence, HasSubstr("n2 crashed"));
+  EXPECT_THAT(chain_of(run.ask("n2")), HasSubstr("Trigger: n2 crashes"));
 }
 
 TEST(Question, AnElectionNamesTheLostLeaderTheRivalAndTheTimeouts) {
@@ -195,11 +191,11 @@ TEST(Question, AnElectionNamesTheLostLeaderTheRivalAndTheTimeouts) {
   const WhyQuestion question = run.ask("leader");
   EXPECT_EQ(question.text, "Why did n2 replace n1 as the leader?");
   EXPECT_THAT(question.found.sentence,
-              AllOf(HasSubstr("n1 crashed"), HasSubstr("n3 campaigned, but n2 had"),
-                    HasSubstr("n2's election timeout (")));
+              AllOf(HasSubstr("the leader n1 stopped"), HasSubstr("n2 refused n3 its vote"),
+                    HasSubstr("n2's election timeout fired")));
   EXPECT_THAT(chain_of(question),
               AllOf(HasSubstr("Trigger: n1 crashes"), HasSubstr("the votes of n2 and n3")));
-  EXPECT_THAT(run.ask("not n3").found.sentence, HasSubstr("n3 campaigned, but n2 had"));
+  EXPECT_THAT(run.ask("not n3").found.sentence, HasSubstr("n2 refused n3 its vote"));
   EXPECT_EQ(run.ask(text("{}", question.position)).text, question.text);
   EXPECT_EQ(AskedRun("run 4s").check(question), "n1 stays the leader");
   EXPECT_EQ(AskedRun("crash n1\nrun 900ms").check(question), "same") << "it is about to happen";
@@ -207,21 +203,22 @@ TEST(Question, AnElectionNamesTheLostLeaderTheRivalAndTheTimeouts) {
 
 TEST(Question, ATransferAndAFirstElectionHaveTheirOwnReasons) {
   AskedRun run("move-leader n2\nrun 1s");
-  EXPECT_EQ(run.ask("leader").found.sentence,
-            "n1 transferred its leadership to n2, as c1 had requested.");
+  EXPECT_THAT(run.ask("leader").found.sentence,
+              HasSubstr("because n1 transferred its leadership to n2"));
   EXPECT_THAT(run.ask("election 2").found.sentence,
-              StartsWith("The cluster started without a leader."));
+              HasSubstr("the cluster started without a leader"));
   EXPECT_THAT(run.try_ask("election 9").error().detail,
               HasSubstr("no leader was elected in term 9"));
 }
 
 TEST(Question, NoLeaderIsToldFromAnElectionThatIsYetToCome) {
   AskedRun run("crash n1\nrun 300ms");
-  EXPECT_THAT(run.ask("no leader").found.sentence, HasSubstr("An election begins when"));
+  EXPECT_THAT(run.ask("no leader").found.sentence, HasSubstr("of its election timeout"));
   run.play("crash n2\nrun 5s");
   const WhyQuestion question = run.ask("leader");
   EXPECT_EQ(question.text, "Why is there no leader?");
-  EXPECT_THAT(question.found.sentence, HasSubstr("n1 and n2 are down"));
+  EXPECT_THAT(chain_of(question),
+              AllOf(HasSubstr("Trigger: n1 crashes"), HasSubstr("Trigger: n2 crashes")));
 }
 
 TEST(Question, APanicAfterAWipeNamesTheLostEntries) {
@@ -238,7 +235,7 @@ TEST(Question, TheFileKeepsItsSizeAfterDeletionsAndCanGrowInACompaction) {
                     std::string(500, 'x')),
                "1");
   EXPECT_THAT(run.ask("size").found.sentence, HasSubstr("keeps 80 obsolete records"));
-  EXPECT_THAT(run.ask("compaction").found.sentence, HasSubstr("auto-compaction is off"));
+  EXPECT_THAT(run.ask("compaction").found.sentence, HasSubstr("Auto-compaction is off"));
   run.play("compact 43\nrun 500ms");
   EXPECT_THAT(run.ask("compaction").found.sentence,
               AllOf(HasSubstr("c1's \"compact 43\""), HasSubstr("only `defrag` shrinks"),
@@ -252,7 +249,7 @@ TEST(Question, TheFileKeepsItsSizeAfterDeletionsAndCanGrowInACompaction) {
   dense.play("compact 63\nrun 500ms");
   ASSERT_GT(dense.world().member(1).running().backend.size(), before);
   EXPECT_THAT(dense.ask("size").found.sentence,
-              StartsWith(text("The file grew from {} KiB", before / 1024)));
+              HasSubstr(text("file grew from {} KiB", before / 1024)));
 }
 
 TEST(Question, ASnapshotThatWasSentIsToldFromOneThatWasSaved) {
@@ -262,7 +259,7 @@ TEST(Question, ASnapshotThatWasSentIsToldFromOneThatWasSaved) {
   EXPECT_EQ(question.text, "Why did n3 need a snapshot from n1?");
   EXPECT_EQ(AskedRun("repeat 15 put k% v\nrun 2s", cluster).check(question),
             "n3 needs no snapshot");
-  EXPECT_THAT(run.ask("snapshot n2").found.sentence, HasSubstr("--snapshot-count (5)"));
+  EXPECT_THAT(run.ask("snapshot n2").found.sentence, HasSubstr("--snapshot-count is 5"));
 }
 
 }  // namespace

@@ -221,7 +221,7 @@ TEST(WhyNot, NamesOnlyThePartsThatDecideAndTestsTheCause) {
 
 TEST(WhyNot, LeadsToTheMemberThatLagsOrIsDown) {
   ExplainedRun run("hold n2 apply\nput k v --via n1\nrun 100ms");
-  EXPECT_THAT(run.run("why not n1.applied == n2.applied"), HasSubstr("n2's apply loop is held"));
+  EXPECT_THAT(run.run("why not n1.applied == n2.applied"), HasSubstr("n2's apply loop is paused"));
   run.run("crash n3");
   EXPECT_THAT(run.run("why not n3.term == 2"),
               AllOf(HasSubstr("n3 is not up"), HasSubstr("crash")));

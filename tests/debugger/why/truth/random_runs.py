@@ -145,8 +145,9 @@ class ScriptWriter:
         return out
 
 
-def questions(record: Record, position: int, chance: random.Random) -> list[str]:
-    """The arguments of `why` that have a subject at this position: a few of each kind, in a random order."""
+def questions(record: Record, chance: random.Random) -> list[str]:
+    """Arguments of `why` for the end of the run: a few of each kind, in a random order."""
+    position = record.end
     members = record.members(position)
     up = [name for name, member in members.items() if member.is_up]
     if not up:
@@ -158,20 +159,21 @@ def questions(record: Record, position: int, chance: random.Random) -> list[str]
 
     last = max(members[one].last for one in up)
     entries = range(max(1, last - 5), last + 1)
-    requests = [f"c1:{one.number}" for one in record.calls if one.step <= position]
-    watches = [one.name for one in record.watches.values() if one.step <= position]
+    clients = record.shown(position, "clients")
+    requests = [f"c1:{number}" for number in re.findall(r"^c1 call +(\d+)", clients, re.MULTILINE)]
+    watches = re.findall(r"^c1 watch (\w+):", clients, re.MULTILINE)
     out = ["L1", "L2", "leader", "no commit"] + some("request {}", requests, 5) + some("{}", watches, 2) + some("{}", members, 2)
     out += some("key {}", KEYS) + some(f"key {chance.choice(KEYS)} on {{}}", up)
     out += some("entry {}", entries) + some(f"entry {chance.choice(entries)} on {{}}", up)
-    out += some("election {}", [term for term, (_, step) in record.leaders.items() if step <= position])
+    out += some("election {}", range(2, max(one.term for one in members.values()) + 1))
     out += some("not {}", [name for name, one in members.items() if one.role != "leader"])
     out += some("compaction {}", up) + some("snapshot {}", up) + some("size {}", up)
-    out += some("{}", record.eventful_steps(position), 3)
+    out += some("{}", record.steps(r"c1 |deliver n.->c1 "), 2)
     out += ["no election"] + some("slow {}", requests) + some(f"no event {{}} for {chance.choice(KEYS)}", watches)
     out += some("no key {}", KEYS) + some("not {}", [f"{one}.commit > {members[one].commit}" for one in up])
     out += some("still key {}", KEYS) + some("allowed {}", requests)
     out += some(f"{chance.choice(['extra', 'repeated', 'late'])}-event {{}}", watches, 2)
-    programs = re.findall(r"program (\w+):", record.shown(position, "clients"))
+    programs = re.findall(r"program (\w+):", clients)
     out += some("lock {}", programs, 3) + some("holders {}", programs) + ["lock"] * bool(programs)
     chance.shuffle(out)
     return out

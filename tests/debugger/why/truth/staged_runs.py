@@ -24,7 +24,7 @@ class StagedRun:
     line: int
     function: str
     script: list[str]
-    questions: list[list[str]] = field(default_factory=list)  # the command, and then the expected texts
+    questions: list[list[str]] = field(default_factory=list)  # the question, and then the expected kinds of facts
 
 
 def commands_of(line: str) -> list[str]:
@@ -41,8 +41,8 @@ def staged_runs() -> Iterator[StagedRun]:
         cluster, *start = commands_of(lines.pop(0) if lines and lines[0].startswith("cluster") else "cluster 3")
         run = StagedRun(number, function, [cluster if "--seed" in cluster else f"{cluster} --seed 2", *(start or ["settle"])])
         for line in lines:
-            if is_question := line[0] in "?!":
-                run.questions.append((("why " if line[0] == "?" else "") + line[2:]).split(" = "))
+            if is_question := line[0] == "?":
+                run.questions.append(line[2:].split(" = "))
             run.script += [POSITION] if is_question else commands_of(line)
         number += paragraph.count("\n") + 2
         if run.questions:

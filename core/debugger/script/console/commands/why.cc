@@ -5,7 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "base/json_string.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -21,6 +20,7 @@
 #include "sim/world_lookups.h"
 #include "trace/result/client_harm.h"
 #include "why/answer_chain.h"
+#include "why/answer_json.h"
 #include "why/question/world_facts.h"
 #include "why/step_link.h"
 #include "why/steps/why.h"
@@ -148,24 +148,23 @@ std::string understood_line(const explain::Readings& readings) {
 }
 
 // Adds the keys about the readings to an answer's object.
-std::string with_readings(std::string json, const explain::Readings& readings) {
-  std::vector<std::string> others;
-  for (std::size_t i = readings.is_sure() ? 1 : 0; i < readings.all.size(); ++i) {
-    others.push_back(text(R"({{"question":{},"command":{}}})", json_string(readings.all[i].text),
-                          json_string(readings.all[i].command)));
-  }
+std::string with_readings(const explain::WhyAnswer& answer, const explain::Readings& readings) {
+  explain::AnswerJson out = explain::json_of(answer);
+  auto others = explain::AnswerJson::array();
+  for (std::size_t i = readings.is_sure() ? 1 : 0; i < readings.all.size(); ++i)
+    others.push_back({{"question", readings.all[i].text}, {"command", readings.all[i].command}});
   const bool is_of_words = readings.fit == explain::Readings::Fit::Words;
-  json.pop_back();
-  return text(R"({},"understood_as":{},"other_readings":[{}],"absent_error":{}}})", json,
-              json_string(is_of_words ? readings.all.front().command : ""), joined(others, ","),
-              json_string(readings.absent_error));
+  out["understood_as"] = is_of_words ? readings.all.front().command : "";
+  out["other_readings"] = std::move(others);
+  out["absent_error"] = readings.absent_error;
+  return explain::json_line(out);
 }
 
 Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& answer,
                           AnswerFormat format, const explain::Readings& readings = {}) {
   if (!answer) return fail(answer.error());
   if (format == AnswerFormat::Json) {
-    on.print(with_readings(explain::to_json(*answer), readings));
+    on.print(with_readings(*answer, readings));
   } else {
     std::string out = format == AnswerFormat::Details ? explain::to_text(*answer)
                                                       : explain::to_brief_text(*answer);
@@ -237,8 +236,7 @@ std::string action_lines(Interpreter& on, const std::string& query) {
 
 // This is no error, so a script goes on. Its JSON is an empty answer, with the candidates as the other readings.
 void ask_back(Interpreter& on, const explain::Readings& readings, AnswerFormat format) {
-  if (format == AnswerFormat::Json)
-    return on.print(with_readings(explain::to_json(explain::WhyAnswer()), readings));
+  if (format == AnswerFormat::Json) return on.print(with_readings(explain::WhyAnswer(), readings));
   say_explanation(
       on, text("{}Which question do you mean? {}{}\n", absence_line(readings),
                explain::as_sentence(explain::doubt_text(readings)), reading_lines(readings.all)));

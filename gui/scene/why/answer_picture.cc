@@ -1,0 +1,353 @@
+#include "gui/scene/why/answer_picture.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+
+#include "base/text.h"
+#include "gui/scene/why/why_view.h"
+#include "narration/key_and_entry_format.h"
+
+namespace orrery::scene {
+namespace {
+
+using explain::FactGroup;
+using explain::WhyLink;
+
+// units: pixels at 100 %
+constexpr double kRunHeading = 46;
+constexpr double kLeastLane = 40;
+constexpr double kLargestLane = 96;
+constexpr double kLaneNames = 46;
+constexpr double kFactRadius = 9;
+constexpr double kFactLabel = 15;
+
+struct DrawnFact {
+  const WhyLink* link = nullptr;  // not state
+  std::optional<std::size_t> index =
+      {};  // into the answer's links; a detail or a fact of the other run has none
+};
+
+struct DrawnRun {
+  std::string title;
+  const explain::StoryEvent* result = nullptr;  // not state
+  std::vector<DrawnFact> facts = {};
+  std::set<server::Address> parties = {};
+};
+
+// An invariant or a student's handler has no fact, but does have a member.
+server::Address place_of_fact(const WhyLink& link) {
+  if (link.fact.at.no != 0) return link.fact.at;
+  if (!link.about.members.empty()) return server::member_address(link.about.members.front());
+  return server::client_address(link.about.client);
+}
+
+// The two ends of the fact's message, if it is about one.
+std::optional<std::pair<server::Address, server::Address>> message_of_fact(const WhyLink& link) {
+  const narration::Fact& fact = link.fact;
+  if (fact.at.no == 0 || fact.to.no == 0 || fact.at == fact.to || link.is_of_state)
+    return std::nullopt;
+  if (link.group == FactGroup::Sent || link.group == FactGroup::Resumed ||
+      link.group == FactGroup::Stuck)
+    return std::pair(fact.at, fact.to);
+  if (link.group == FactGroup::Deposed || link.group == FactGroup::Result)
+    return std::pair(fact.to, fact.at);
+  return std::nullopt;
+}
+
+// A story's last row can have a later time than its fact.
+Nanos time_of_fact(const WhyLink& link) {
+  return link.fact.id.kind.empty() ? link.time : link.fact.time;
+}
+
+void add_drawn_fact(DrawnRun& run, const WhyLink& link, std::optional<std::size_t> index) {
+  const auto is_it = [&](const DrawnFact& one) {
+    return !link.fact.id.kind.empty() && one.link->fact == link.fact;
+  };
+  const server::Address place = place_of_fact(link);
+  if (place.no == 0 || std::ranges::any_of(run.facts, is_it)) return;
+  run.facts.push_back({&link, index});
+  run.parties.insert(place);
+  if (const auto message = message_of_fact(link))
+    run.parties.insert({message->first, message->second});
+}
+
+std::vector<DrawnRun> runs_to_draw(const WhyModel& model) {
+  const explain::WhyAnswer& answer = model.answer;
+  std::vector<DrawnRun> out{{.title = "This run"}};
+  for (std::size_t i = 0; i < answer.links.size(); ++i) add_drawn_fact(out[0], answer.links[i], i);
+  for (const WhyLink& link : answer.details) {
+    if (!link.is_of_state && link.step <= answer.question.position)
+      add_drawn_fact(out[0], link, {});
+  }
+  if (answer.stories.empty()) return out;
+  const explain::Story& story = answer.stories[model.story];
+  out[0].result = &*story.rows.back().here;
+  DrawnRun other{.title = with_quotes(story.other.title), .result = &*story.rows.back().there};
+  for (const WhyLink& link : story.other_facts) {
+    if (!link.is_of_state || link.fact.until != Nanos(0)) add_drawn_fact(other, link, {});
+  }
+  if (!other.facts.empty()) out.push_back(std::move(other));
+  return out;
+}
+
+// Gives the moments of both runs their places. Each keeps a distance from the next, and idle time is folded.
+class FactAxis {
+ public:
+  FactAxis(const std::vector<DrawnRun>& runs, double left, double right) : right_(right) {
+    Nanos last;
+    for (const DrawnRun& run : runs) {
+      for (const DrawnFact& one : run.facts) {
+        places_[{time_of_fact(*one.link), one.link->step}];
+        last = std::max(last, time_of_fact(*one.link));
+      }
+    }
+    for (const DrawnRun& run : runs) {
+      for (const DrawnFact& one : run.facts) {
+        const Nanos until = one.link->fact.until;
+        if (until != Nanos(0) && until <= last && !has(until)) places_[{until, 0}];
+      }
+    }
+    // A gap's width grows with the root of its time.
+    const double span = std::max(1.0, static_cast<double>(last - places_.begin()->first.first));
+    double sum = 0;
+    Nanos before = places_.begin()->first.first;
+    for (auto& [moment, place] : places_) {
+      place = sum + (4 * std::sqrt(static_cast<double>(moment.first - before) / span));
+      sum = place + 0.55;
+      before = moment.first;
+    }
+    for (auto& [moment, place] : places_) place = left + ((right - left) * place / sum);
+  }
+
+  double x_of(const WhyLink& link) const { return places_.at({time_of_fact(link), link.step}); }
+
+  // A time after the last fact is at the right edge.
+  double x_of(Nanos time) const {
+    const auto found = places_.lower_bound({time, 0});
+    return found == places_.end() ? right_ : found->second;
+  }
+
+  const auto& places() const { return places_; }
+
+ private:
+  bool has(Nanos time) const {
+    const auto found = places_.lower_bound({time, 0});
+    return found != places_.end() && found->first.first == time;
+  }
+
+  std::map<std::pair<Nanos, std::size_t>, double> places_;  // by time and step
+  double right_;
+};
+
+class RunPainter {
+ public:
+  RunPainter(Picture& picture, const Canvas& canvas, const WhyModel& model, const FactAxis& axis)
+      : picture_(picture), canvas_(canvas), model_(model), axis_(axis) {}
+
+  void draw(const DrawnRun& run, const Rect& area) {
+    area_ = area;
+    lane_ = (area.height() - px(kRunHeading)) / static_cast<double>(run.parties.size());
+    // Clients are above members, and each kind is in ascending order.
+    parties_.assign(run.parties.begin(), run.parties.end());
+    std::ranges::sort(parties_, {}, [](const server::Address& one) {
+      return std::pair(one.kind != server::Address::Kind::Client, one.no);
+    });
+    draw_heading(run);
+    for (const DrawnFact& one : run.facts) draw_band(*one.link);
+    draw_lanes();
+    for (const DrawnFact& one : run.facts) draw_duration(*one.link);
+    for (const DrawnFact& one : run.facts) draw_message(*one.link);
+    for (const DrawnFact& one : run.facts) draw_mark(one);
+    std::vector<DrawnFact> by_weight = run.facts;
+    std::ranges::stable_sort(by_weight, std::greater<>(), [](const DrawnFact& one) {
+      return std::pair(one.link->group == FactGroup::Fault, one.link->weight);
+    });
+    for (const DrawnFact& one : by_weight) draw_label(*one.link);
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+
+  double y_of(const server::Address& party) const {
+    const auto row = static_cast<double>(std::ranges::find(parties_, party) - parties_.begin());
+    return area_.top() + px(kRunHeading) + (lane_ * (row + 0.5));
+  }
+
+  Point point_of(const WhyLink& link) const {
+    return {axis_.x_of(link), y_of(place_of_fact(link))};
+  }
+
+  static Color color_of_fact(const WhyLink& link) {
+    return is_alarming(link) || link.group == FactGroup::Stuck ? Color::Bad : Color::Text;
+  }
+
+  void draw_heading(const DrawnRun& run) {
+    const Rect line(area_.left(), area_.top() + px(4), area_.width(), px(20));
+    const double width =
+        std::min(line.width(), canvas_.text_width(run.title, Face::LabelStrong) + 2);
+    picture_.say(Rect(line.left(), line.top(), width, line.height()), run.title, Color::Text,
+                 Face::LabelStrong);
+    if (run.result != nullptr && line.width() > width + px(60)) {
+      picture_.text(from_x(line, line.left() + width + px(10)), with_quotes(run.result->sentence),
+                    run.result->is_bad ? Color::Bad : Color::Good, Face::Label);
+    }
+    const bool is_fine =
+        axis_.places().rbegin()->first.first - axis_.places().begin()->first.first <
+        seconds(1).value();
+    double free_from = area_.left();
+    std::string last;
+    for (const auto& [moment, x] : axis_.places()) {
+      const std::int64_t millis = moment.first.value() / 1'000'000;
+      std::string label = is_fine ? text("{}.{:03} s", millis / 1'000, millis % 1'000)
+                                  : text("{}.{} s", millis / 1'000, millis % 1'000 / 100);
+      const double half = (canvas_.text_width(label, Face::Small) / 2) + 2;
+      if (label == last || x - half < free_from || x + half > area_.right()) continue;
+      picture_.text(Rect(x - half, line.bottom() + px(4), 2 * half, px(14)), label, Color::Muted,
+                    Face::Small, Align::Centre);
+      picture_.line({x, area_.top() + px(kRunHeading)}, {x, area_.bottom()}, Color::Faint);
+      free_from = x + half + px(6);
+      last = std::move(label);
+    }
+  }
+
+  void draw_lanes() {
+    for (const server::Address& party : parties_) {
+      const double y = y_of(party);
+      picture_.text(Rect(area_.left(), y - px(9), px(kLaneNames - 12), px(18)),
+                    server::to_text(party), Color::Text, Face::LabelStrong);
+      picture_.line({area_.left() + px(kLaneNames - 12), y}, {area_.right(), y}, Color::Wire);
+    }
+  }
+
+  // A fault that goes on has no right edge.
+  void draw_band(const WhyLink& link) {
+    if (link.group != FactGroup::Fault || link.fact.until == Nanos(0)) return;
+    const Point start = point_of(link);
+    const double end =
+        link.fact.is_ongoing ? area_.right() : std::max(start.x(), axis_.x_of(link.fact.until));
+    const Rect band(start.x(), start.y() - (lane_ / 2) + 2, end - start.x(), lane_ - 4);
+    picture_.box(band, Color::RemovedTint);
+    if (end < axis_.x_of(Nanos(INT64_MAX)))
+      picture_.line(band.top_right(), band.bottom_right(), Color::Bad);
+  }
+
+  // A wait is a bar, and a timer a wedge that runs down.
+  void draw_duration(const WhyLink& link) {
+    if (link.group == FactGroup::Fault || link.fact.until == Nanos(0)) return;
+    const Point start = point_of(link);
+    const Point end(std::max(start.x(), axis_.x_of(link.fact.until)), start.y());
+    if (link.group != FactGroup::Stuck)
+      return picture_.line(start - Point(0, lane_ / 3), end, Color::Accent, 1.2, true);
+    picture_.line(start, end, Color::Bad, px(4));
+    if (!link.fact.is_ongoing)
+      picture_.line(end - Point(0, px(6)), end + Point(0, px(6)), Color::Bad, 2);
+  }
+
+  void draw_message(const WhyLink& link) {
+    const auto message = message_of_fact(link);
+    if (!message) return;
+    const double x = axis_.x_of(link);
+    const double from = y_of(message->first);
+    const double way = y_of(message->second) > from ? 1 : -1;
+    const bool is_lost = link.group == FactGroup::Stuck;
+    const double gap = is_lost ? lane_ / 3 : px(kFactRadius + 1);
+    const Point tip(x, y_of(message->second) - (way * gap));
+    picture_.line({x, from}, tip, color_of_fact(link), 1.4, is_lost);
+    if (is_lost) return picture_.icon(Icon::Cross, tip, px(13), Color::Bad, 2);
+    for (const double side : {-1.0, 1.0})
+      picture_.line(tip, tip + Point(side * px(4), -way * px(7)), color_of_fact(link), 1.4);
+  }
+
+  void draw_mark(const DrawnFact& one) {
+    const Point centre = point_of(*one.link);
+    const Rect area = Rect::around(centre, px(one.index ? kFactRadius : 4));
+    taken_.push_back(area);
+    if (!one.index) {
+      picture_.circle(centre, px(4), color_of_fact(*one.link));
+      picture_.item({.area = area, .name = with_quotes(one.link->sentence)});
+      return;
+    }
+    draw_link_number(picture_, model_, *one.index, centre, px(kFactRadius));
+    picture_.item({.area = area,
+                   .name = with_quotes(
+                       text("Fact {} in the picture: {}", *one.index + 1, one.link->sentence)),
+                   .view_action = text("why link {}", *one.index + 1)});
+  }
+
+  static std::string label_of_fact(const WhyLink& link) {
+    if (const narration::Operand* command = link.fact.find("command"))
+      return narration::cut(command->text, 32);
+    const narration::Operand* time = link.fact.find("time");
+    const bool is_wait =
+        link.group == FactGroup::Stuck && link.fact.until != Nanos(0) && time != nullptr;
+    return is_wait ? text("{}, {}", link.label, narration::time_text(Nanos(time->number)))
+                   : link.label;
+  }
+
+  // It takes the first free corner of its mark. Without one, the mark's tooltip has to do.
+  void draw_label(const WhyLink& link) {
+    const std::string label = label_of_fact(link);
+    const Face face =
+        link.weight == explain::FactWeight::InOpening ? Face::DenseStrong : Face::Dense;
+    const double width = canvas_.text_width(label, face) + 2;
+    const Point centre = point_of(link);
+    const double above = centre.y() - px(kFactRadius + kFactLabel);
+    const double below = centre.y() + px(kFactRadius);
+    const Rect room(area_.left() + px(kLaneNames - 12), area_.top() + px(kRunHeading - 6),
+                    area_.width() - px(kLaneNames - 12), area_.height() - px(kRunHeading - 12));
+    for (const double left : {centre.x() + px(5), centre.x() - px(5) - width}) {
+      for (const double top : {above, below}) {
+        const Rect at(left, top, width, px(kFactLabel));
+        const auto is_hit = [&](const Rect& other) { return other.intersects(at); };
+        if (label.empty() || !room.contains(at) || std::ranges::any_of(taken_, is_hit)) continue;
+        taken_.push_back(at.adjusted(-px(4), 0, px(4), 0));
+        return picture_.text(at, label, color_of_fact(link), face);
+      }
+    }
+  }
+
+  Picture& picture_;       // not state
+  const Canvas& canvas_;   // not state
+  const WhyModel& model_;  // not state
+  const FactAxis& axis_;   // not state
+  Rect area_;
+  double lane_ = 0;
+  std::vector<server::Address> parties_;
+  std::vector<Rect> taken_;  // by marks and labels
+};
+
+double lanes_in(const std::vector<DrawnRun>& runs) {
+  std::size_t count = 0;
+  for (const DrawnRun& run : runs) count += run.parties.size();
+  return static_cast<double>(count);
+}
+
+}  // namespace
+
+double answer_picture_height(const WhyModel& model) {
+  constexpr std::size_t kLeastFacts = 3;
+  const std::vector<DrawnRun> runs = runs_to_draw(model);
+  if (runs.front().facts.size() < kLeastFacts) return 0;
+  return (static_cast<double>(runs.size()) * kRunHeading) + (lanes_in(runs) * kLeastLane);
+}
+
+void draw_answer_picture(Picture& picture, const Canvas& canvas, const WhyModel& model,
+                         const Rect& area) {
+  const std::vector<DrawnRun> runs = runs_to_draw(model);
+  const FactAxis axis(runs, area.left() + canvas.px(kLaneNames), area.right());
+  const double headings = static_cast<double>(runs.size()) * canvas.px(kRunHeading);
+  const double lane =
+      std::min(canvas.px(kLargestLane), (area.height() - headings) / lanes_in(runs));
+  double top = area.top();
+  for (const DrawnRun& run : runs) {
+    const double height = canvas.px(kRunHeading) + (lane * static_cast<double>(run.parties.size()));
+    if (top > area.top()) picture.box(Rect(area.left(), top, area.width(), 1), Color::Line);
+    RunPainter(picture, canvas, model, axis)
+        .draw(run, Rect(area.left(), top, area.width(), height));
+    top += height;
+  }
+}
+
+}  // namespace orrery::scene

@@ -41,8 +41,10 @@ row clang nightly - "the tests, Qt's too, in a clang build with the same sanitiz
 row digests nightly - "the clang build replays the release build's runs of all labs and museum scripts, digest for digest" same_digests
 row alone nightly - "each changed source file compiles alone, without merged units or precompiled headers" lint --alone --hours 25
 row window nightly - "without the add-ons and gRPC, the window builds, plays lab 1 and passes its tests" test_window_alone
-row truth nightly - "answers of Why? about random runs have no sentence that the recorded states contradict" \
+row truth nightly - "answers of Why? about random runs have no operand that the recorded states contradict" \
   sample --runs "$root/tests/debugger/why/truth/check.py" "$orrery"
+row margins nightly - "the two lines of each margin end as Why? says, when a new process plays them" \
+  "$root/tests/debugger/why/margins_test.py" "$orrery"
 row search nightly - "finds of the search have their symptom and lack it in a control" \
   sample --count "$root/tests/tools/search/outcomes/search_check.py" "$orrery" controls
 row meaning nightly - "300 generated scenarios give the same results in a script, a lab, the prompt, the C++ API and --control" \

@@ -32,7 +32,7 @@ std::string_view similar_bug_name(std::string_view word) {
 }
 
 std::unexpected<Error> no_such_bug(std::string_view word) {
-  if (const const auto number = issue_number_in(word)) {
+  if (const auto number = issue_number_in(word)) {
     return fail(Errc::NotFound,
                 text("there is no bug switch for etcd issue #{}; `orrery bugs` lists the issues "
                      "that have one",

@@ -26,7 +26,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 9> kSpaceSpe
      {"\u200b", ""},
      {"\ufeff", ""}}};
 
-std::string with_plain_spaces(std::string_view source) {
+std::string with_plain_blanks(std::string_view source) {
   std::string out;
   while (!source.empty()) {
     std::pair plain(source.substr(0, 1), source.substr(0, 1));
@@ -44,7 +44,7 @@ std::string with_plain_spaces(std::string_view source) {
 }  // namespace
 
 std::string source_text(std::string_view bytes) {
-  return with_plain_spaces(valid_utf8(script::utf8_text(bytes)));
+  return with_plain_blanks(valid_utf8(script::utf8_text(bytes)));
 }
 
 Result<std::string> read_source(const std::string& file) {

@@ -61,6 +61,13 @@ def test_another_students_record_is_not_added(orrery):
     assert 'the work of "ben"' in said
 
 
+def test_a_file_that_is_no_record_is_not_added(orrery, tmp_path):
+    for name, text in {"package.json": '{"name": "app"}', "other.crank": "cluster 3\nput a 1\n"}.items():
+        (tmp_path / name).write_text(text)
+        assert "is not a lab record" in orrery("lab", "--add", name, "--record", "mine.json", status=2, with_errors=True)
+        assert not (tmp_path / "mine.json").exists()
+
+
 def test_one_file_has_the_answers_and_the_program(orrery, tmp_path):
     shutil.copytree(LABS / "21-it-answers/hand-out/python", tmp_path / "mine")
     assert "--hand-in it-answers.zip --code DIRECTORY" in orrery("lab", 21, typed="answer 1\n" + "continue\n" * 3)

@@ -331,6 +331,11 @@ Result<void> add_records(const std::string& file, const std::vector<std::string>
   for (const std::string& other : others) {
     auto bytes = platform::read_file(other);
     if (!bytes) return fail(bytes.error());
+    if (!says_it_is_record(*bytes)) {
+      return fail(Errc::InvalidArgument, text("{} is not a lab record. Add a file that `orrery lab "
+                                              "--hand-in` or the web app wrote.",
+                                              other));
+    }
     all.push_back({other, std::move(*bytes)});
   }
   return update_record(file, [&]() -> Result<RecordText> {

@@ -40,7 +40,7 @@ add_executable(orrery-sandbox EXCLUDE_FROM_ALL ${sandbox_base} files.cc system_c
   sandbox/child_process.cc sandbox/environment.cc sandbox/filesystem_jail.cc sandbox/resource_limits.cc sandbox/sandbox.cc
   sandbox/sandbox_main.cc sandbox/seccomp_filter.cc)
 target_include_directories(orrery-sandbox PRIVATE ${ORRERY_INCLUDE_ROOTS} ${PROJECT_BINARY_DIR}/generated)
-target_compile_definitions(orrery-sandbox PRIVATE $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
+target_compile_definitions(orrery-sandbox PRIVATE ORRERY_RAW_WRITES $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
 target_link_libraries(orrery-sandbox PRIVATE orrery_warnings fmt::fmt ${seccomp})
 orrery_unity(orrery-sandbox)
 # Some functions of these files are unused here, and call into files that are left out.

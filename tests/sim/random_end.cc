@@ -50,8 +50,11 @@ void RandomRun::stop_faults() {
 bool RandomRun::settled() {
   for (const auto& [no, client] : world_.clients()) {
     for (const auto& [number, open] : client->open_calls()) {
-      // A watch at an endpoint that is gone for good knocks there for ever.
-      if (client->calls().find(number)->login_for_watch == 0) return false;
+      // A watch, or a command without a deadline, dials a member that has been removed for ever.
+      const client::Call& call = *client->calls().find(number);
+      const bool is_stranded =
+          !call.has_deadline && (call.via > world_.member_count() || !belongs(call.via));
+      if (call.login_for_watch == 0 && !is_stranded) return false;
     }
   }
   const server::VolatileState* leader = leading(world_);

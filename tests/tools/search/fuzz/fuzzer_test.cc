@@ -35,11 +35,18 @@ TEST(Fuzz, ReproducesRaftFigure8WhenTheCommitOwnTermRuleIsOff) {
   EXPECT_EQ(find->violation.invariant, "Leader Completeness");
 }
 
+// The first seed only saves time here too.
+TEST(Fuzz, FindsTheStaleReadOfALeaderThatRemovedItself) {
+  const auto find = first_find(with_bug("removed_leader_answers_reads"), 200, 111);
+  ASSERT_TRUE(find);
+  EXPECT_EQ(find->violation.invariant, "LinearizableReads");
+}
+
 // A reported seed must reproduce on other systems. These numbers change only with the fuzzer or the server model.
 TEST(Fuzz, ASeedGivesTheSameRunOnEveryPlatform) {
   std::vector<std::uint64_t> steps;
   for (std::uint64_t seed = 1; seed <= 4; ++seed) steps.push_back(search_seed({}, seed)->steps);
-  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20378, 20075, 20017, 21140}));
+  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20378, 20075, 21623, 21140}));
 }
 
 TEST(Fuzz, ReportsNoViolationWithAllBugsOffAndAllSafetyRulesOn) {

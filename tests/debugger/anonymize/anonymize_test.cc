@@ -171,8 +171,9 @@ TEST(Anonymizer, ReplacesEscapedStringsAndOnesThatWereNeverStored) {
 TEST(Anonymizer, RefusesTheDataOfAnExternalNode) {
   const std::string cluster =
       R"(cluster 1 --program "/bin/sh -c 'while read -r a; do echo []; done'")";
+  Pseudonyms pseudonyms(Pseudonyms::Scope::Everything);
+  EXPECT_TRUE(anonymized(course::played({cluster}), pseudonyms, {}));
   const course::Sharing how{.data = course::SharedData::None};
-  EXPECT_TRUE(course::SharedRun::of(course::played({cluster}), how));
   const auto refused =
       course::SharedRun::of(course::played({cluster, "put a fortythousand &", "run 100ms"}), how);
   ASSERT_FALSE(refused);

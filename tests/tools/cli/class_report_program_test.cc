@@ -67,8 +67,9 @@ TEST_F(ClassGrading, AClassroomsFolderGivesItsStudentsNamesAndLatestWork) {
   for (const char* labs : {"33", "all"}) {
     const ProcessResult result = grade(labs);
     ASSERT_EQ(result.status, 0) << result.err;
-    for (const char* name : {"Anna Li", "Ben", "Cem"})
-      expect_in("class.csv", text(R"("{}","",2,)", name));
+    // Work from a journal has the ID of its seat.
+    for (const char* row : {R"("Anna Li","",2,)", R"("Ben","",2,)", R"row("Cem","Cem (3)",2,)row"})
+      expect_in("class.csv", row);
     for (const char* stray : {"class.json", "seats", "freed"}) {
       EXPECT_EQ(result.out.find(stray), std::string::npos) << result.out;
     }

@@ -29,13 +29,13 @@ TEST(Symptoms, OnlyBugsPresentInTheGivenReleaseAreSuspected) {
                             .restarted = true,
                             .alone = true,
                             .upgraded = false};
-  EXPECT_EQ(cards_of(lost), (std::vector<std::string>{"B2", "B7"}));
+  EXPECT_EQ(cards_of(lost), (std::vector<std::string>{"B2", "B7", "B41"}));
   const SymptomAnswers later{.seen = Symptom::Lost,
                              .release = "3.5.17",
                              .restarted = true,
                              .alone = true,
                              .upgraded = false};
-  EXPECT_EQ(cards_of(later), std::vector<std::string>{"B3"});
+  EXPECT_EQ(cards_of(later), (std::vector<std::string>{"B3", "B41"}));
 }
 
 TEST(Symptoms, ABugOfAnEarlierReleaseIsSuspectedIfItsDamageOutlastsAnUpgrade) {

@@ -23,6 +23,7 @@ FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 NAMES = {
     "orrery grade",
     "orrery grade --class",
+    "orrery lab --hand-in",
     "orrery lab starter",
     "orrery fuzz",
     "orrery classroom",

@@ -129,22 +129,30 @@ bool says_how(const Arguments& arguments) {
   });
 }
 
-Result<TxnParts> parse_line(const std::string& text, const TextPlace& place, std::size_t depth);
+struct TxnLevel {
+  std::size_t depth = 0;
+  // A part that fails is read again, to find the error's column. If every level did so each time, an error would take
+  // exponential time.
+  bool locates_errors = true;
+};
+
+Result<TxnParts> parse_line(const std::string& text, const TextPlace& place, TxnLevel level);
 
 // txn 'if ... then ...'. The quotes show where the nested transaction ends.
-Result<PlainCommand> parse_nested(const SourceLine& line, std::size_t depth) {
+Result<PlainCommand> parse_nested(const SourceLine& line, TxnLevel level) {
   constexpr std::string_view kIf = "if ";
   Scanner scanner(line);
   const TextPlace place = scanner.place();
-  if (depth == kDeepestNesting) return nested_too_deeply(place, "transactions");
+  if (level.depth == kDeepestNesting) return nested_too_deeply(place, "transactions");
   scanner.skip();
   const auto body = scanner.at_end() ? Result<Word>(Word()) : scanner.word();
   if (!body) return fail(body.error());
   if (!body->text.starts_with(kIf) || !scanner.at_end()) {
     return fail_at(place, "expected a nested transaction in quotes: txn 'if ... then ...'");
   }
-  const auto parts = parse_line(body->text.substr(kIf.size()),
-                                line.place(body->offset + 1 + kIf.size()), depth + 1);
+  const auto parts =
+      parse_line(body->text.substr(kIf.size()), line.place(body->offset + 1 + kIf.size()),
+                 {level.depth + 1, level.locates_errors});
   if (!parts) return fail(parts.error());
   PlainCommand out{.row = row_of(line), .arguments = Arguments(place, {}, {})};
   const std::string spelled = to_text(*parts);
@@ -155,8 +163,8 @@ Result<PlainCommand> parse_nested(const SourceLine& line, std::size_t depth) {
   return out;
 }
 
-Result<PlainCommand> parse_op(const SourceLine& line, std::size_t depth) {
-  if (Scanner(line).peek() == "txn") return parse_nested(line, depth);
+Result<PlainCommand> parse_op(const SourceLine& line, TxnLevel level) {
+  if (Scanner(line).peek() == "txn") return parse_nested(line, level);
   if (!may_be_op(line)) {
     return fail_at(Scanner(line).place(), "expected put, get, del or txn inside txn");
   }
@@ -234,15 +242,15 @@ std::optional<std::size_t> heading(const SourceLine& line) {
 
 // Parses each part that is not blank with `read`, and appends the results to `to`.
 template <class Read, class T>
-Result<void> add_all(const std::vector<Part>& parts, Read&& read, std::vector<T>& to) {
+Result<void> add_all(const std::vector<Part>& parts, Read&& read, TxnLevel level,
+                     std::vector<T>& to) {
   for (const Part& part : parts) {
     if (part.line.is_blank()) continue;
-    auto one = read(part.line);
-    if (!one) {
-      return fail(part.begin == 0
-                      ? one.error()
-                      : read(line_at(part.line.place(part.begin), part.line.text)).error());
-    }
+    const bool reads_again = level.locates_errors && part.begin > 0;
+    auto one = read(part.line, reads_again ? TxnLevel{level.depth, false} : level);
+    if (!one && reads_again)
+      one = read(line_at(part.line.place(part.begin), part.line.text), level);
+    if (!one) return fail(one.error());
     to.push_back(std::move(*one));
   }
   return {};
@@ -250,12 +258,12 @@ Result<void> add_all(const std::vector<Part>& parts, Read&& read, std::vector<T>
 
 using Sections = std::array<std::vector<Part>, kTxnSections>;
 
-Result<TxnParts> parts_of(const Sections& sections, std::size_t depth) {
-  const auto read_op = [&](const SourceLine& line) { return parse_op(line, depth); };
+Result<TxnParts> parts_of(const Sections& sections, TxnLevel level) {
+  const auto read_compare = [](const SourceLine& line, TxnLevel) { return parse_compare(line); };
   TxnParts parts;
-  auto done = add_all(sections[0], parse_compare, parts.compares);
-  if (done) done = add_all(sections[1], read_op, parts.success);
-  if (done) done = add_all(sections[2], read_op, parts.failure);
+  auto done = add_all(sections[0], read_compare, level, parts.compares);
+  if (done) done = add_all(sections[1], parse_op, level, parts.success);
+  if (done) done = add_all(sections[2], parse_op, level, parts.failure);
   if (!done) return fail(done.error());
   return parts;
 }
@@ -268,11 +276,11 @@ Result<TxnParts> parse_block(const std::vector<SourceLine>& lines) {
     if (is_content && section < sections.size()) sections.at(section).push_back({0, line});
     section = section_behind(section, line);
   }
-  return parts_of(sections, 0);
+  return parts_of(sections, {});
 }
 
 // Parses the one-line form. `text` is what follows "txn if", and `place` is where it begins.
-Result<TxnParts> parse_line(const std::string& text, const TextPlace& place, std::size_t depth) {
+Result<TxnParts> parse_line(const std::string& text, const TextPlace& place, TxnLevel level) {
   const SourceLine line = line_at(place, text);
   const Divided compares = divide(line, place.column - 1, "and", "then");
   if (!compares.stop) {
@@ -281,7 +289,7 @@ Result<TxnParts> parse_line(const std::string& text, const TextPlace& place, std
   }
   const Divided success = divide(line, *compares.stop, ";", "else");
   const Divided failure = divide(line, success.stop.value_or(line.text.size()), ";", "");
-  return parts_of({compares.parts, success.parts, failure.parts}, depth);
+  return parts_of({compares.parts, success.parts, failure.parts}, level);
 }
 
 std::string ops_text(const std::vector<PlainCommand>& ops) {
@@ -302,7 +310,7 @@ std::size_t section_behind(std::size_t section, const SourceLine& line) {
 
 Result<TxnParts> parse_txn(const Arguments& arguments) {
   const Capture* line = arguments.find("TXN");
-  return line == nullptr ? parse_block(arguments.block()) : parse_line(line->text, line->place, 0);
+  return line == nullptr ? parse_block(arguments.block()) : parse_line(line->text, line->place, {});
 }
 
 std::string to_text(const rpc::Compare& compare) {

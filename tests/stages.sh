@@ -45,6 +45,8 @@ row truth nightly - "answers of Why? about random runs have no operand that the 
   sample --runs "$root/tests/debugger/why/truth/check.py" "$orrery"
 row margins nightly - "the two lines of each margin end as Why? says, when a new process plays them" \
   "$root/tests/debugger/why/margins_test.py" "$orrery"
+row transcripts nightly - "300 pasted transcripts of a real bash run the commands that bash ran, or are marked" \
+  "$root/tests/tools/cli/transcript_oracle.py" "$orrery" 300 "$(date +%y%j)000"
 row search nightly - "finds of the search have their symptom and lack it in a control" \
   sample --count "$root/tests/tools/search/outcomes/search_check.py" "$orrery" controls
 row meaning nightly - "300 generated scenarios give the same results in a script, a lab, the prompt, the C++ API and --control" \

@@ -76,6 +76,7 @@ def test_a_pipe_stops_at_a_prompt_that_may_be_a_bare_value(console):
         "get book --print-value-only\nType:\n$ etcdctl del a",
         "get book | tail -n 2\nType:\n$ etcdctl del a",
         "put book 2 --prev-kv\nOK\nbook\nType:\n$ etcdctl del a",
+        "put book 2 --prev-kv\nOK\nbook\n2\n$ etcdctl del a",
         "put x 1\nOK\nPUT\nbook\nType:\n$ etcdctl del a",
     ],
 )

@@ -4,7 +4,7 @@ orrery_test(untrusted_files STARTS_PROGRAMS SOURCES untrusted_files_test.cc USES
 orrery_check(cli_version orrery --version PROPERTIES PASS_REGULAR_EXPRESSION "^orrery ${PROJECT_VERSION}\n$")
 orrery_check(cli_fuzz_under_gnu_parallel ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_recipes.py $<TARGET_FILE:orrery> parallel)
 orrery_check(cli_shell_oracle ${CMAKE_CURRENT_SOURCE_DIR}/shell_oracle.py $<TARGET_FILE:orrery> PROPERTIES LABELS short)
-orrery_check(cli_transcript_oracle ${CMAKE_CURRENT_SOURCE_DIR}/transcript_oracle.py $<TARGET_FILE:orrery>)
+orrery_check(cli_transcript_oracle ${CMAKE_CURRENT_SOURCE_DIR}/transcript_oracle.py $<TARGET_FILE:orrery> 50)
 # Debian's rules ask every package for its terms.
 orrery_check(cli_papers sh -c "'${CMAKE_COMMAND}' --install . --component papers --prefix papers && grep Apache-2.0 papers/share/doc/orrery/copyright"
   PROPERTIES WORKING_DIRECTORY ${PROJECT_BINARY_DIR})

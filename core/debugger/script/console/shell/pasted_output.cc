@@ -56,6 +56,8 @@ void PastedOutput::add_lines(std::string_view lines, TextLines& out) {
 }
 
 void PastedOutput::begin_command(bool has_prompt) {
+  written_keys_.insert(replaced_keys_.begin(), replaced_keys_.end());
+  replaced_keys_.clear();
   printed_.clear();
   ranges_.clear();
   lines_due_ = 0;
@@ -84,8 +86,13 @@ void PastedOutput::expect_command(const ShellCommand& command) {
   const auto parsed = parse_command(*command.line);
   const auto* plain = parsed ? get_if<PlainCommand>(&parsed->body) : nullptr;
   if (plain != nullptr && row->name == "put") add_lines(plain->arguments.text("VALUE"), stored_);
-  if (plain != nullptr && (row->name == "put" || row->name == "del"))
-    written_keys_.insert(plain->arguments.text("KEY"));
+  if (plain != nullptr && (row->name == "put" || row->name == "del")) {
+    if (plain->arguments.is_on("--prev-kv")) {
+      replaced_keys_.push_back(plain->arguments.text("KEY"));
+    } else {
+      written_keys_.insert(plain->arguments.text("KEY"));
+    }
+  }
   if (!is_shown) return;
   if (plain != nullptr) expect_keys(*plain);
   if (row != nullptr && row->block == Block::Txn) has_loose_values_ = true;

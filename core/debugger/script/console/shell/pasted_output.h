@@ -70,6 +70,8 @@ class PastedOutput {
   TextLines printed_;
   TextLines stored_;
   std::set<std::string> written_keys_;  // put or deleted by an earlier command
+  std::vector<std::string>
+      replaced_keys_;  // by this command, which prints the values that they had before
   std::vector<PrintedKeys> ranges_;
   std::string key_;           // the last line of output, which is a key if a value is due
   int lines_due_ = 0;         // of keys and values

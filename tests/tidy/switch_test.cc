@@ -35,9 +35,10 @@ std::string misspelling(const File& file, std::size_t line) {
   static const std::regex opens_if(
       R"(^ *(\} else )?if \(!?(\w+\.)*(has_bug\(Bug|release_does\(Change|has_correction\(Correction))"
       R"(::\w+\)(\)| &&| \|\|))");
-  // A module lists its switches for the digest, and one safety rule is the absence of a bug.
+  // A module lists its switches for the digest, one safety rule is the absence of a bug, and Raft is told which
+  // corrections it lacks.
   static const std::regex is_data(
-      R"(\w\.has\(Bug::\w+\)\},$|^  return (bugs|changes)\.has\(\w+::\w+\);$|\.add\(Bug::)");
+      R"(\w\.has\(Bug::\w+\)\},$|^  return (bugs|changes)\.has\(\w+::\w+\);$|\.add\((Bug|Correction)::)");
   const std::string& code = file.code[line];
   std::smatch match;
   if (!std::regex_search(code, match, named)) return "";

@@ -242,15 +242,15 @@ TEST_F(UntrustedFiles, ASubmissionsLinksAndShimsReachNothingOutsideIt) {
   harmless("console", "cluster 1 --program mine/shims/python3\n");
 }
 
-TEST_F(UntrustedFiles, AnAnonymizedHtmlPageIsNotWrittenIfItsTitleWouldLeakAValue) {
+TEST_F(UntrustedFiles, AnAnonymizedHtmlPageHasNoValueInItsTitle) {
   write("hunter2-password.crank", "cluster 1\nput db hunter2-password\n");
   const std::string share = "share hunter2-password.crank --anonymize --text --page ../out/a.html";
-  const ProcessResult titled = harmless(share + " --title 'lost: hunter2-password'");
-  EXPECT_EQ(titled.status, 2);
-  EXPECT_THAT(titled.out, HasSubstr("would remain in the title"));
-  EXPECT_FALSE(platform::file_exists(root() + "out/a.html"));
-  ASSERT_EQ(harmless(share).status, 0);
-  EXPECT_THAT(platform::read_file(root() + "out/a.html").value_or(""), Not(HasSubstr("hunter2")));
+  for (const char* title : {" --title 'lost: hunter2-password'", ""}) {
+    ASSERT_EQ(harmless(share + title).status, 0);
+    const std::string page = platform::read_file(root() + "out/a.html").value_or("");
+    EXPECT_THAT(page, HasSubstr("<title>"));
+    EXPECT_THAT(page, Not(HasSubstr("hunter2")));
+  }
 }
 
 }  // namespace

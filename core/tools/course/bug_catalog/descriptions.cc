@@ -302,7 +302,7 @@ constexpr auto kDescribedBugs = std::to_array<DescribedBug>({
       "A cluster with authentication ran out of space. A user without any role could then delete "
       "keys, "
       "except on a member that had restarted.",
-      "NOSPACE, CORRUPT, permission denied, RBAC, data inconsistency, database space exceeded"}},
+      "NOSPACE, CORRUPT, permission denied, RBAC, data inconsistency"}},
 });
 
 constexpr auto kDescribedReports = std::to_array<BugDescription>({

@@ -261,7 +261,11 @@ bool Repl::take_typed(const std::string& line) {
   if (is_output) return true;
   if (const std::string bare = entry.bare_text(); bare.starts_with('#'))
     session_.note_comment(bare);
-  const auto listed = script::Shell::items_of(entry.line);
+  return take_list(entry.line);
+}
+
+bool Repl::take_list(const script::SourceLine& line) {
+  const auto listed = script::Shell::items_of(line);
   if (!listed) {
     status_ = stopped(listed.error());
     return true;

@@ -68,7 +68,8 @@ class Repl {
   std::vector<script::SourceLine> block_after(const script::SourceLine& line);
   script::InputContext input_context() const;
   bool take_typed(const std::string& line);
-  // Returns false if the user quits.
+  // These return false if the user quits.
+  bool take_list(const script::SourceLine& line);
   bool take_item(const script::SourceLine& line, bool is_first);
   bool is_skipped(script::RunsIf runs_if) const;
   bool is_line_over() const;

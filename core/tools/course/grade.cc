@@ -234,6 +234,12 @@ struct ReplayedTask {
   }
 };
 
+bool may_have_interim_points(const LabProgress& course, const Part& part,
+                             const RequiredConditions& conditions, bool is_done) {
+  return (is_done || conditions.open.size() > 1) && course.keeps_earned_points() &&
+         !part.task.is<InvariantTask>();
+}
+
 Result<ReplayedTask> replay_task(LabProgress& course,
                                  const std::vector<script::Command>& commands) {
   const Part& part = course.parts()[course.part()];
@@ -262,8 +268,7 @@ Result<ReplayedTask> replay_task(LabProgress& course,
       return out;
     }
     look_whether_done(course, &one == &commands.back(), done);
-    const bool may_have_points = has_acted && (done || conditions.open.size() > 1);
-    if (alone && may_have_points && course.keeps_earned_points() && !part.task.is<InvariantTask>())
+    if (alone && has_acted && may_have_interim_points(course, part, conditions, done.has_value()))
       out.note(interim_grade(course, conditions, done));
   }
   const std::string end = end_of(course.session().interpreter().timeline());
@@ -442,15 +447,15 @@ Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRe
     grades[number - 1] = std::move(*one);
     if (best->is_perfect() && best->questions.empty()) break;
   }
-  if (best && courses.default_starts().lab().keeps_first_answers()) {
+  if (!best) return grade_lines(courses.default_starts(), part, {}, false);
+  if (courses.default_starts().lab().keeps_first_answers()) {
     for (std::size_t i = 0; i < best->questions.size(); ++i)
       best->questions[i] = best_first_answer(attempts, grades, i).value_or(best->questions[i]);
   }
-  if (best && lacks_show_me(record)) {
+  if (lacks_show_me(record)) {
     refuse_edited("The record was edited: a `show me` was removed from it.", *best);
   }
-  if (best) return *std::move(best);
-  return grade_lines(courses.default_starts(), part, {}, false);
+  return *std::move(best);
 }
 
 // The lab's lines may mean something else today, so a part without an attempt is played as the record's others are.

@@ -150,6 +150,15 @@ std::string text_field(const Json& value) {
   return out;
 }
 
+void take_count(const RecordFact& fact, std::uint32_t count, PartRecord& part, Attempt& out) {
+  if (fact.what == "reached") out.is_reached = count != 0;
+  if (fact.what == "edition") out.edition = std::max(count, 1U);
+  if (fact.what == "number") out.number = count;
+  if (fact.what == "repeated") out.repeated_answers = count;
+  if (fact.what == "tried") part.tried = count;
+  if (fact.what == "hints") part.hints = count;
+}
+
 // Reads one field of an attempt or of its part. Errors: a number or command lines that do not parse.
 Result<void> take_fact(const RecordFact& fact, const Json& object, const std::string& name,
                        const std::string& file, PartRecord& part, Attempt& out) {
@@ -157,12 +166,7 @@ Result<void> take_fact(const RecordFact& fact, const Json& object, const std::st
   if (is_one_of(fact.what, {"reached", "edition", "number", "repeated", "tried", "hints"})) {
     const auto count = count_field(file, name, value);
     if (!count) return fail(count.error());
-    if (fact.what == "reached") out.is_reached = *count != 0;
-    if (fact.what == "edition") out.edition = std::max(*count, 1U);
-    if (fact.what == "number") out.number = *count;
-    if (fact.what == "repeated") out.repeated_answers = *count;
-    if (fact.what == "tried") part.tried = *count;
-    if (fact.what == "hints") part.hints = *count;
+    take_count(fact, *count, part, out);
   }
   if (fact.what == "worlds") out.worlds = text_field(value);
   if (fact.what == "owner") out.owner = text_field(value);
@@ -320,9 +324,10 @@ class ScriptReader {
   }
 
   Attempt& next_attempt() {
-    if (!attempt().commands.empty())
+    if (!attempt().commands.empty()) {
       parts_[part_ == 0 ? 0 : part_ - 1].attempts.push_back(
           {.repeated_answers = kRepeatsNotStored});
+    }
     return attempt();
   }
 

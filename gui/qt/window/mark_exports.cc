@@ -63,9 +63,10 @@ void Exports::write_marks(const QString& form, const QString& path, course::Shar
   if (!files) return notices_->complain(files.error());
   const platform::FileWriteOptions how{.is_private = data == course::SharedData::All};
   if (do_elsewhere(phrase("Writing the marks."),
-                   [&] { return write_mark_files(*files, form, path, how); }))
+                   [&] { return write_mark_files(*files, form, path, how); })) {
     announce_export(phrase("The marks are in %1.").arg(QFileInfo(path).fileName()), *branches,
                     again);
+  }
 }
 
 }  // namespace orrery::gui

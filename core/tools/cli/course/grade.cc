@@ -194,6 +194,19 @@ int grade_record_files(const GradeOptions& options, const course::Lab& lab) {
   return worst;
 }
 
+// Returns nothing if the only file is neither.
+std::optional<int> grade_folder_or_zip(const GradeOptions& options, const course::Lab& lab) {
+  const std::string& path = options.files.front();
+  if (is_hand_in(path)) return grade_program(options, lab, path);
+  const auto zip = path.ends_with(".zip") ? platform::unpack(path).value_or(nullptr) : nullptr;
+  // The options that open a failure concern the program alone.
+  const bool is_for_program = options.see > 0 || !options.save.empty();
+  if (zip && is_hand_in(zip->folder()) && (is_for_program || !has_record(zip->folder(), lab)))
+    return grade_program(options, lab, zip->folder());
+  if (zip && options.folder.empty()) return grade_whole_submission(options, lab);
+  return std::nullopt;
+}
+
 }  // namespace
 
 int grade(const GradeOptions& given) {
@@ -211,14 +224,7 @@ int grade(const GradeOptions& given) {
   if (is_whole && options.folder.empty()) return grade_whole_submission(options, *lab);
   if (!options.program.empty()) return grade_program(options, *lab, {});
   if (options.files.size() == 1) {
-    const std::string& path = options.files.front();
-    if (is_hand_in(path)) return grade_program(options, *lab, path);
-    const auto zip = path.ends_with(".zip") ? platform::unpack(path).value_or(nullptr) : nullptr;
-    // The options that open a failure concern the program alone.
-    const bool is_for_program = options.see > 0 || !options.save.empty();
-    if (zip && is_hand_in(zip->folder()) && (is_for_program || !has_record(zip->folder(), *lab)))
-      return grade_program(options, *lab, zip->folder());
-    if (zip && options.folder.empty()) return grade_whole_submission(options, *lab);
+    if (const auto status = grade_folder_or_zip(options, *lab)) return *status;
   }
   const auto grade_files = options.files.size() == 1 ? grade_code : grade_whole_submission;
   if (std::ranges::any_of(options.files, is_code_file)) return grade_files(options, *lab);

@@ -71,9 +71,10 @@ Result<course::NamedFiles> program_files(const std::string& folder) {
 Result<course::NamedFiles> submitted_code(const course::Lab& lab, const std::string& code) {
   const course::ExpectedWork expected = expected_work(lab);
   if (code_of(lab).empty() && code.empty()) return course::NamedFiles();
-  if (code_of(lab).empty())
+  if (code_of(lab).empty()) {
     return fail(Errc::InvalidArgument,
                 text("--code: `orrery grade` counts no code in lab {}", lab.name));
+  }
   if (code.empty())
     return fail(Errc::InvalidArgument, text("name your code too, with --code {}", code_of(lab)));
   if (expected.has_program) return program_files(code);

@@ -52,6 +52,15 @@ std::optional<std::uint32_t> ScenarioGenerator::await_candidate() {
   return first->condition.member;
 }
 
+// The new leader serves before its first entry is committed.
+void ScenarioGenerator::read_before_first_commit(std::uint32_t elected) {
+  if (has(SwarmFeature::Delays) && chance(60)) {
+    for (const std::uint32_t no : running(elected))
+      command(text("hold n{}->n{} MsgApp", elected, no));
+  }
+  chance(60) ? static_cast<void>(call("get a" + at(elected) + admin())) : write_then_read();
+}
+
 // Stops in the middle of the election, at its end, or while the new leader replicates its first entries. Returns the
 // candidate or leader, or 0.
 std::uint32_t ScenarioGenerator::await_election() {
@@ -66,12 +75,7 @@ std::uint32_t ScenarioGenerator::await_election() {
   const std::uint32_t elected = leader();
   const std::uint64_t roll = pick(20);
   if (has(FuzzArea::Reads) && roll < 12) {
-    // The new leader serves before its first entry is committed.
-    if (has(SwarmFeature::Delays) && chance(60)) {
-      for (const std::uint32_t no : running(elected))
-        command(text("hold n{}->n{} MsgApp", elected, no));
-    }
-    chance(60) ? static_cast<void>(call("get a" + at(elected) + admin())) : write_then_read();
+    read_before_first_commit(elected);
   } else if (wide_chance(40)) {
     write_then_read();
   } else if (roll < 5) {

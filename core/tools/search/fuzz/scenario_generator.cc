@@ -252,6 +252,11 @@ void ScenarioGenerator::choose_features() {
   add_outside_elections(Stalls);
   add_outside_elections(Favours);
   features_.keep_only(options_.only.value_or(SwarmFeatures::all()));
+  choose_alarms();
+}
+
+void ScenarioGenerator::choose_alarms() {
+  using enum SwarmFeature;
   if (!may_fill_quota() || chance(25)) features_.drop(Alarms);
   // Alarms and permissions are the two things that can keep an entry from the store.
   if (has(Alarms) && features_.has_any(kAuthFeatures) && wide_chance(50))

@@ -95,6 +95,7 @@ class ScenarioGenerator {
   sim::WorldConfig plan();
   void choose_areas();
   void choose_features();
+  void choose_alarms();
   std::uint32_t choose_size();
   void choose_settings(sim::WorldConfig& config);
   void choose_timeouts(server::RaftSettings& raft);
@@ -145,6 +146,7 @@ class ScenarioGenerator {
   void take_away(std::uint32_t member);
   std::optional<std::uint32_t> await_candidate();
   std::uint32_t await_election();
+  void read_before_first_commit(std::uint32_t elected);
   void depose_leader();
   void depose_leaders();
   void change_leader();

@@ -1,5 +1,7 @@
 #include "serve/server/defrag_space.h"
 
+#include <filesystem>
+
 #include "base/text.h"
 #include "platform/files.h"
 #include "platform/own_files.h"

@@ -165,17 +165,7 @@ bool PastedOutput::is_of_unknown_value(std::string_view line) const {
          !is_fixed_message(line) && !whole_number(line) && line != "SUCCESS" && line != "FAILURE";
 }
 
-void PastedOutput::take(std::string_view line) {
-  if (!has_prompt_) {
-    is_inside_text_ = printed_.contains(line) && !ends_a_text(printed_, line);
-    return;
-  }
-  const bool is_value = lines_due_ > 0 || awaits_bare_value_;
-  if (line.empty() && !is_value) return;
-  is_in_unknown_value_ = is_in_unknown_value_ || is_of_unknown_value(line);
-  is_in_value_ = is_in_value_ || is_value_due() || awaits_bare_value_;
-  awaits_bare_value_ = false;
-  awaits_unknown_value_ &= has_several_commands_;
+void PastedOutput::count_lines_due(std::string_view line, bool is_value) {
   if (lines_due_ > 0) {
     --lines_due_;
   } else if (line == "PUT" || line == "DELETE") {
@@ -187,6 +177,20 @@ void PastedOutput::take(std::string_view line) {
     is_deletion_ = false;
     lines_due_ = is_key && keys->has_values && !is_fixed_message(line) ? 1 : 0;
   }
+}
+
+void PastedOutput::take(std::string_view line) {
+  if (!has_prompt_) {
+    is_inside_text_ = printed_.contains(line) && !ends_a_text(printed_, line);
+    return;
+  }
+  const bool is_value = lines_due_ > 0 || awaits_bare_value_;
+  if (line.empty() && !is_value) return;
+  is_in_unknown_value_ = is_in_unknown_value_ || is_of_unknown_value(line);
+  is_in_value_ = is_in_value_ || is_value_due() || awaits_bare_value_;
+  awaits_bare_value_ = false;
+  awaits_unknown_value_ &= has_several_commands_;
+  count_lines_due(line, is_value);
   const bool is_last = ends_a_text(stored_, line) || ends_a_text(printed_, line);
   const bool is_message = !is_value && (is_fixed_message(line) || whole_number(line));
   is_inside_text_ = !is_last && (!is_message || is_inside_text_);

@@ -62,6 +62,7 @@ class PastedOutput {
   static void add_lines(std::string_view lines, TextLines& out);
   void expect_command(const ShellCommand& command);
   void expect_keys(const PlainCommand& command);
+  void count_lines_due(std::string_view line, bool is_value);
   const PrintedKeys* range_with(std::string_view line) const;
   bool is_value_due() const { return lines_due_ == 1 && !is_deletion_; }
   // Whether this line of output is part of a value, and neither the paste nor the simulator accounts for it.

@@ -272,9 +272,10 @@ Result<FilterOutput> filtered(std::string_view input, const SourceLine& source) 
   auto out = call_of(*row, *argv).and_then([&](const FilterCall& call) {
     return row->apply(input, call);
   });
-  if (search.has_canceled())
+  if (search.has_canceled()) {
     return fail_at(source.place(argv->front().offset), text("{} was stopped", row->name),
                    Errc::Budget);
+  }
   if (out) return out;
   return fail_at(
       source.place(argv->front().offset),

@@ -122,6 +122,14 @@ std::size_t TranscriptReader::length_of_prompt(std::string_view line) const {
   return is_same ? prompt_.size() : 0;
 }
 
+namespace {
+
+std::string with_final_blank(const std::string& prompt) {
+  return prompt.empty() || prompt.ends_with(' ') ? prompt : prompt + ' ';
+}
+
+}  // namespace
+
 TranscriptEntry TranscriptReader::take(SourceLine line) {
   if (line.text.ends_with('\r')) line.text.pop_back();
   normalize_prompt_space(line.text);
@@ -145,7 +153,7 @@ TranscriptEntry TranscriptReader::take(SourceLine line) {
     if (prompt == 0 && is_in_paste_) output_.take(typed);
   } else if (prompt > 0 || !is_empty_line(entry.line)) {
     if (entry.kind == TranscriptEntry::Kind::Command) prompt_ = typed.substr(0, prompt);
-    if (!prompt_.empty() && !prompt_.ends_with(' ')) prompt_ += ' ';
+    prompt_ = with_final_blank(prompt_);
     output_.begin_command(!prompt_.empty());
   }
   return entry;

@@ -94,6 +94,16 @@ class Evaluator {
     return apply_binary(binary.op, *left, *right);
   }
 
+  // The result means nothing once the user has stopped the evaluation.
+  Result<Value> body_for(const Quantified& quantified, const Value& item) {
+    if (++cases_ % kCasesPerPoll == 0) goes_on_ = CancellationScope::poll();
+    if (!goes_on_) return {};
+    bound_.emplace_back(quantified.variable, item);
+    auto body = at(quantified.body);
+    bound_.pop_back();
+    return body;
+  }
+
   Result<Value> value(const Quantified& quantified) {
     const auto over = quantified.over ? at(*quantified.over)
                                       : Result<Value>(lookup_(std::string_view("members"), {}));
@@ -101,10 +111,7 @@ class Evaluator {
     const bool stops = quantified.quantity == Quantity::All || quantified.quantity == Quantity::Any;
     std::vector<Value> found;
     for (const Value& item : get<std::vector<Value>>(over->held)) {
-      if (++cases_ % kCasesPerPoll == 0) goes_on_ = CancellationScope::poll();
-      bound_.emplace_back(quantified.variable, item);
-      const auto body = goes_on_ ? at(quantified.body) : Result<Value>();
-      bound_.pop_back();
+      const auto body = body_for(quantified, item);
       if (!goes_on_) return fail(goes_on_.error());
       // The body counts as false for an element that cannot be evaluated now.
       if (!body && !stops) continue;

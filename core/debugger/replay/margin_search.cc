@@ -92,7 +92,9 @@ void MarginSearch::search() {
   margins_.clear();
   std::vector<const VariedCause*> found;
   for (const VariedCause& one : candidates_) {
-    if (const auto bounds = bisect(one, std::nullopt, {})) {
+    const auto bounds = bisect(one, std::nullopt, {});
+    // If no period helps a line that has none, it is the fault itself that matters, and not its length.
+    if (bounds && (bounds->survived != 0 || !one.adds_period)) {
       found.push_back(&one);
       margins_.push_back(one.margin);
       margins_.back().bounds = *bounds;
@@ -145,6 +147,9 @@ std::optional<bool> MarginSearch::survives(const VariedCause& one, const RunChan
     return std::nullopt;
   const OutcomeCheck check = trials_.result_of(change);
   if (!is_different(check) && !is_same(check)) return std::nullopt;
+  // An end that is about to come clears a fault, but the scenario is over before it.
+  if (can_come_late(trials_.goal().question.outcome) && is_same(check))
+    return check.clause != trials_.control().clause;
   if (asked == nullptr || is_same(check)) return is_different(check);
   if (asked->result.kind != Kind::Ok)
     return check.result.kind == Kind::Ok && check.result.is_negative == without.result.is_negative;

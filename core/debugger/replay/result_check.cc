@@ -29,6 +29,9 @@ std::string clause_of(const ResultOutcome& outcome, const result::ClientResult& 
   const bool is_prompt = compare(outcome.result, result) == result::ResultChange::Sooner &&
                          result.kind != result::ClientResult::Kind::Failed &&
                          result.latency < result::kNotableDelay;
+  if (outcome.result.kind == result::ClientResult::Kind::Stale &&
+      result.kind == result::ClientResult::Kind::Ok && result.content == outcome.result.content)
+    return text("{} {}, which is then not stale", outcome.name, predicate_of(result));
   if (is_prompt) return text("{} {} without delay", outcome.name, predicate_of(result));
   return text("{} {}{}{}", outcome.name, predicate_of(result),
               keeps_lease ? " and keeps its lease" : "",

@@ -54,6 +54,20 @@ std::optional<Blob> missed_change(const result::StartedWork& work, const Checked
   return {};
 }
 
+// The lease of a program that has ended is meant to expire.
+bool is_wanted_expiry(const result::StartedWork& work, const result::ClientResult& now,
+                      const sim::World& recorded) {
+  const client::Client* owner = sim::find_client(recorded, work.client);
+  if (now.kind != result::ClientResult::Kind::LeaseLost ||
+      work.kind != result::StartedWork::Kind::Program || owner == nullptr)
+    return false;
+  bool has_ended = false;
+  for (const auto& [number, program] : owner->programs()) {
+    if (program.name == work.name) has_ended = static_cast<bool>(program.over);
+  }
+  return has_ended;
+}
+
 }  // namespace
 
 SideEffectTrial::SideEffectTrial(const ReplaySource& source, const RemedyChange& change,
@@ -111,7 +125,7 @@ std::vector<std::string> SideEffectTrial::worse_results() const {
         (work.client == symptoms_.client && work.call != 0 && work.call == symptoms_.call);
     const std::optional<result::ClientResult> now =
         is_subject ? std::nullopt : replay_.result_of(work);
-    if (!now) continue;
+    if (!now || is_wanted_expiry(work, *now, recorded.world())) continue;
     const std::string name = command_of(work, recorded.world());
     if (is_worse(result::result_of(work, recorded.world(), *recorded.witness()), *now)) {
       out.push_back(as_sentence(text("{} {}", name, predicate_of(*now))));

@@ -437,7 +437,7 @@ std::string note_on_cleared(const std::vector<Intervention>& cleared,
               plural(cleared.size(), "it", "any one of them"));
 }
 
-// The facts may show what a fault did, such as a message that it lost. To call it no cause would seem to contradict them.
+// The facts may show what a fault did, such as a lost message. To call it no cause would seem to contradict them.
 void add_notes_on_cleared(WhyAnswer& answer, std::vector<Intervention> cleared,
                           const FaultComparison& comparison) {
   const auto others = std::ranges::stable_partition(cleared, [&](const Intervention& one) {

@@ -65,11 +65,17 @@ std::string timed_lines(const std::string& time, const std::vector<std::string>&
   return out;
 }
 
+// The opening has said how things stand.
+bool repeats_opening(const WhyLink& link) {
+  return link.is_of_state && link.weight == FactWeight::InOpening && link.fact.until == Nanos(0);
+}
+
 std::string story_text(const WhyAnswer& answer, const Story& story) {
   std::string other = story.other.title;
   other.front() = lower_case(other.front());
   std::string out = text("\n  This run, and the other run {}:\n", other);
   for (const StoryRow& row : story.rows) {
+    if (&row != &story.rows.back() && repeats_opening(row.link)) continue;
     const std::string time = other_run_time(story, row);
     std::string there;
     if (row.there && (!row.is_shared || !time.empty())) {
@@ -95,9 +101,7 @@ std::string chain_text(const WhyAnswer& answer) {
   for (const WhyLink& link : links) {
     const std::string line = labeled_line_text(answer, link);
     const bool has_verdict = link.group == FactGroup::Fault && opens_with_verdict;
-    // The opening has said how things stand.
-    if (link.is_of_state && link.weight == FactWeight::InOpening && link.fact.until == Nanos(0))
-      continue;
+    if (repeats_opening(link)) continue;
     out += timed_lines(seconds_text(link.time, is_fine),
                        {link.sentence, line, has_verdict ? "" : link.test});
   }

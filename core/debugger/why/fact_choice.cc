@@ -5,7 +5,10 @@
 #include <ranges>
 
 #include "base/text.h"
+#include "narration/list_format.h"
 #include "replay/scenario_replays.h"
+#include "sim/world_lookups.h"
+#include "why/question/fact_kinds.h"
 #include "why/step_link.h"
 
 namespace orrery::explain {
@@ -17,13 +20,56 @@ constexpr std::size_t kMaxFaultFacts = 4;
 // The facts with the lowest rank move to the details first.
 int rank_of_fact(const WhyLink& link) {
   if (link.weight == FactWeight::Detail) return 0;
-  if (link.role == LinkRole::FaultyLine || link.role == LinkRole::Mistake) return 7;
-  if (link.is_tested() && link.role == LinkRole::Trigger) return 6;
-  if (link.weight == FactWeight::InOpening) return 5;
-  if (link.role == LinkRole::Trigger) return 4;
-  if (link.weight == FactWeight::Deciding) return 3;
+  if (link.role == LinkRole::FaultyLine || link.role == LinkRole::Mistake) return 8;
+  if (link.is_tested() && link.role == LinkRole::Trigger) return 7;
+  // Of a state, the opening has said all. The one that decided keeps its row, which leads to its view.
+  const bool is_told =
+      link.is_of_state && link.fact.until == Nanos(0) && link.role != LinkRole::Rule;
+  if (link.weight == FactWeight::InOpening) return is_told ? 1 : 6;
+  if (link.role == LinkRole::Trigger) return 5;
+  if (link.weight == FactWeight::Deciding) return 4;
   // The request that the facts are about, and the end of a fault, say more than a step on the way.
-  return link.group == FactGroup::Repair || link.group == FactGroup::Sent ? 2 : 1;
+  return link.group == FactGroup::Repair || link.group == FactGroup::Sent ? 3 : 2;
+}
+
+void change_kind(WhyLink& link, KindName kind) {
+  link.fact.id.kind = kind.row().name;
+  link.sentence = as_sentence(narration::fill_pattern(kind.row().text, link.fact));
+  link.label = narration::fill_pattern(kind.row().label, link.fact);
+}
+
+// Beside a headline, the cluster shows who leads and which links remain cut. A row has to stand alone.
+void widen_step_fact(sim::Timeline& timeline, WhyLink& link) {
+  const std::string_view kind = link.fact.id.kind;
+  if (kind == "mended-all") change_kind(link, "partition-over");
+  if (kind != "crash-keeps-log" && kind != "process-pauses") return;
+  if (sim::leader_number(timeline.world_at(link.step - 1)) != link.fact.at.no) return;
+  change_kind(link,
+              kind == "process-pauses" ? KindName("leader-paused") : KindName("leader-crashed"));
+}
+
+void widen_step_facts(sim::Timeline& timeline, std::vector<WhyLink>& facts) {
+  for (WhyLink& link : facts) widen_step_fact(timeline, link);
+  for (WhyLink& link : facts) {
+    const auto says_so = [&](const WhyLink& one) {
+      return one.step == link.step && one.fact.id.kind == "leader-crashed";
+    };
+    if (link.fact.id.kind == "leader-stopped" && std::ranges::any_of(facts, says_so))
+      link.weight = FactWeight::Detail;
+  }
+}
+
+// A restore replaces every disk, and its last step names only one.
+void name_replaced_disks(const sim::Timeline& timeline, const Intervention& fault, WhyLink& link) {
+  std::vector<std::string> members;
+  for (const std::size_t step : fault.steps) {
+    const sim::Action action = timeline.action_before(step);
+    if (const auto* install = get_if<sim::Install>(&action))
+      members.push_back(text("n{}", install->member));
+  }
+  if (members.size() < 2) return;
+  link.fact.operands = {{"members", narration::format_list(members)}};
+  change_kind(link, "disks-replaced");
 }
 
 // Returns the fact of a fault or command that a replay has shown to be needed.
@@ -36,7 +82,6 @@ WhyLink& add_tested_fact(sim::Timeline& timeline, std::vector<WhyLink>& facts,
   if (found == facts.rend()) {
     WhyLink link = link_of_step(timeline, trigger.what.steps.back(),
                                 trigger.what.is_fault ? LinkRole::Trigger : LinkRole::Setup);
-
     facts.push_back(std::move(link));
     found = facts.rbegin();
   }
@@ -46,6 +91,7 @@ WhyLink& add_tested_fact(sim::Timeline& timeline, std::vector<WhyLink>& facts,
     found->fact.operands = {{"links", links}};
     found->sentence = std::move(links);
   }
+  name_replaced_disks(timeline, trigger.what, *found);
   found->test = trigger.test;
   found->weight = std::max(found->weight, FactWeight::Deciding);
   return *found;
@@ -109,6 +155,7 @@ void choose_facts(sim::Timeline& timeline, WhyAnswer& answer, const CauseFinding
     link.test = text("With the fix from here on, {}.", findings.with_fix);
     link.group = FactGroup::FaultyLine;
   }
+  widen_step_facts(timeline, facts);
   std::ranges::stable_sort(facts, {}, [](const WhyLink& one) {
     return std::pair(one.step, one.role > LinkRole::FaultyLine);
   });

@@ -1,6 +1,7 @@
 #include "why/other_run.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "base/assert.h"
@@ -53,16 +54,34 @@ bool is_same_fact(const narration::Fact& one, const narration::Fact& other) {
          one.to == other.to && one.operands == other.operands;
 }
 
+// The other run can be a little faster, but its fact must still follow the shared ones that led to it.
+void add_turn(sim::Timeline& timeline, const WhyLink& turn, std::size_t until,
+              std::vector<StoryRow>& rows) {
+  const auto place =
+      std::ranges::find_if(rows | std::views::reverse, [&](const StoryRow& row) {
+        return row.link.time <= turn.time || (row.is_shared && row.there->step < turn.step);
+      }).base();
+  const Nanos time =
+      place == rows.begin() ? turn.time : std::max(turn.time, std::prev(place)->link.time);
+  WhyLink link{.step = position_by_time(timeline, until, time),
+               .sentence = "In the other run: " + turn.sentence,
+               .label = "other run",
+               .panel = turn.panel,
+               .time = time,
+               .is_of_state = true};
+  rows.insert(place, {.there = event_of_fact(turn), .link = std::move(link)});
+}
+
 }  // namespace
 
-OtherRun::OtherRun(sim::Timeline timeline, Counterfactual other, OutcomeCheck check)
+StoryBuilder::StoryBuilder(sim::Timeline timeline, Counterfactual other, OutcomeCheck check)
     : timeline_(std::move(timeline)), story_{.other = std::move(other)}, check_(std::move(check)) {
   Counterfactual start = story_.other;
   start.actions.clear();
   timeline_ = with_branch(std::move(timeline_), start);
 }
 
-std::size_t OtherRun::advance(std::size_t steps) {
+std::size_t StoryBuilder::advance(std::size_t steps) {
   const std::size_t count = std::min(steps, story_.other.actions.size() - played_);
   for (const sim::Action& action : std::span(story_.other.actions).subspan(played_, count))
     check(timeline_.perform(action).has_value(), "a replayed action can be performed again");
@@ -70,7 +89,7 @@ std::size_t OtherRun::advance(std::size_t steps) {
   return count;
 }
 
-void OtherRun::find_facts(const sim::World& world, const WhyAnswer& answer) {
+void StoryBuilder::find_facts(const sim::World& world, const WhyAnswer& answer) {
   const auto topic =
       topic_in_replay(answer.question.topic, world, check_.result.work, timeline_.world());
   if (!topic) return;
@@ -84,7 +103,7 @@ void OtherRun::find_facts(const sim::World& world, const WhyAnswer& answer) {
     one.sentence = narration::with_plain_names(std::move(one.sentence), timeline_.world());
 }
 
-Story OtherRun::story_for(sim::Timeline& timeline, const WhyAnswer& answer) {
+Story StoryBuilder::story_for(sim::Timeline& timeline, const WhyAnswer& answer) {
   const auto& outcome = get<ResultOutcome>(answer.question.outcome);
   const std::size_t fork = story_.other.fork;
   const StoryEvent other_end{.step = timeline_.position(), .time = timeline_.world().now()};
@@ -129,19 +148,12 @@ Story OtherRun::story_for(sim::Timeline& timeline, const WhyAnswer& answer) {
            (one.weight >= FactWeight::Deciding || one.group == FactGroup::Renewed) &&
            std::ranges::none_of(answer.details, is_here);
   });
-  if (turn != unmatched.end()) {
-    const auto place = std::ranges::upper_bound(rows, turn->time, {},
-                                                [](const StoryRow& row) { return row.link.time; });
-    WhyLink link{.step = position_by_time(timeline, last.here->step, turn->time),
-                 .sentence = "In the other run: " + turn->sentence,
-                 .label = "other run",
-                 .panel = turn->panel,
-                 .time = turn->time,
-                 .is_of_state = true};
-    rows.insert(place, {.there = event_of_fact(*turn), .link = std::move(link)});
-  }
+  if (turn != unmatched.end()) add_turn(timeline, *turn, last.here->step, rows);
   last.here->kind = last.there->kind = FactGroup::Result;
-  last.here->sentence = as_sentence(clause_of(outcome, outcome.result));
+  // A result that is read at the end may have come about long before.
+  const bool is_dated = last.link.step == last.here->step && !last.link.is_of_state;
+  last.here->sentence =
+      as_sentence((is_dated ? "" : "in the end, ") + clause_of(outcome, outcome.result));
   last.here->is_bad = outcome.result.is_bad();
   last.there->sentence = as_sentence(check_.clause);
   last.there->is_bad = check_.result.is_bad();

@@ -8,10 +8,10 @@
 
 namespace orrery::explain {
 
-class OtherRun {
+class StoryBuilder {
  public:
   // `check` is what the replay did to the result in question.
-  OtherRun(sim::Timeline timeline, Counterfactual other, OutcomeCheck check);
+  StoryBuilder(sim::Timeline timeline, Counterfactual other, OutcomeCheck check);
 
   bool is_done() const { return played_ == story_.other.actions.size(); }
   // Plays at most this many steps, and returns how many.

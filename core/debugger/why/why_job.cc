@@ -151,7 +151,7 @@ struct WhyJob::Work {
   std::vector<Intervention> commands = {};
   CauseFindings findings = {};
   OutcomeCheck check_with_fix = {};
-  std::vector<OtherRun> other_runs = {};  // one for each story
+  std::vector<StoryBuilder> other_runs = {};  // one for each story
 };
 
 void WhyJob::Work::begin() {
@@ -185,7 +185,7 @@ void WhyJob::Work::advance(std::size_t steps) {
 std::size_t WhyJob::Work::advance_stage(std::size_t steps) {
   if (!source->is_done()) return source->advance(steps);
   if (margins) return margins->advance(steps);
-  if (const auto next = std::ranges::find(other_runs, false, &OtherRun::is_done);
+  if (const auto next = std::ranges::find(other_runs, false, &StoryBuilder::is_done);
       next != other_runs.end())
     return next->advance(steps);
   return remedies ? remedies->advance(steps) : trials->advance(steps);
@@ -207,7 +207,7 @@ void WhyJob::Work::try_stage() {
       break;
     case JobStage::Faults: test_faults(); break;
     case JobStage::Stories:
-      if (!std::ranges::all_of(other_runs, &OtherRun::is_done)) return;
+      if (!std::ranges::all_of(other_runs, &StoryBuilder::is_done)) return;
       break;
     case JobStage::Commands: test_commands(); break;
     case JobStage::Remedies:
@@ -255,12 +255,14 @@ void WhyJob::Work::enter(JobStage next) {
   }
   if (stage != JobStage::Margins) return;
   std::vector<Intervention> causes;
-  for (const ComparedFault& one : findings.comparison.with_role(FaultRole::Needed))
-    causes.push_back(one.what);
+  // Less of a fault that only changes the outcome, or even shortens it, is nothing to survive.
+  for (const ComparedFault& one : findings.comparison.faults) {
+    if (one.is_decisive) causes.push_back(one.what);
+  }
   margins.emplace(*source, trials->goal(), std::move(causes));
   answer = tested_chain(timeline, std::move(answer), findings);
   identify_facts(answer, options.scenario.get());
-  for (OtherRun& one : other_runs) answer.stories.push_back(one.story_for(timeline, answer));
+  for (StoryBuilder& one : other_runs) answer.stories.push_back(one.story_for(timeline, answer));
   answer.with_fix = std::move(with_fix);
   if (remedies) answer.remedies = remedies->remedies();
   answer.replays = trials->count() + (remedies ? remedies->replays() : 0);

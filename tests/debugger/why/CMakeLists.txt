@@ -1,6 +1,6 @@
 orrery_test(explain SOURCES known_remedies_test.cc late_and_refused_test.cc remedies_test.cc
   ../replay/counterfactual_test.cc museum_test.cc own_raft_test.cc plain_names_test.cc why_job_test.cc USES why console)
-orrery_check(explain_true_facts ${CMAKE_CURRENT_SOURCE_DIR}/truth/check.py $<TARGET_FILE:orrery> --first 7 --runs 8)
+orrery_check(explain_true_facts ${CMAKE_CURRENT_SOURCE_DIR}/truth/check.py $<TARGET_FILE:orrery> --first 7 --runs 2 --staged 40)
 orrery_check(explain_worded_questions ${CMAKE_CURRENT_SOURCE_DIR}/worded_questions.py $<TARGET_FILE:orrery>
   ${CMAKE_CURRENT_SOURCE_DIR}/worded_questions.txt)
 orrery_check(explain_subjects ${CMAKE_CURRENT_SOURCE_DIR}/subject_test.py $<TARGET_FILE:orrery>)

@@ -52,7 +52,7 @@ class Causes(unittest.TestCase):
         faults = "partition n1 for 6s --silent; run 800ms; crash n3; run 700ms; crash n3; run 1600ms"
         edit = json.dumps("\n".join(f"settle; {faults}".split("; ")))
         said = after(f"cluster 3; scenario insert 2 {edit}", "why leader")
-        self.assertIn("lost while n3 was down", said)
+        self.assertIn("no timely reply from n2 and n3", said)
         self.assertIn("one of `crash n3` in line 5 or `crash n3` in line 7", said)
         self.assertNotIn("Not a cause", said)
 
@@ -332,6 +332,100 @@ class Stories(unittest.TestCase):
         self.assertNotIn("lost its connection", answer(scenario, "w1")["answer"])
 
 
+class DecidingFacts(unittest.TestCase):
+    def opening(self, scenario, question="request"):
+        return answer(scenario, question)["answer"]
+
+    def test_faults_are_not_blamed_for_an_event_that_the_watch_never_wanted(self):
+        scenario = f"{SETTLED}; watch /jobs; put /jobs/1 x; crash n2; crash n3; run 8s"
+        self.assertNotIn("crash", after(scenario, "why no event w1 for /jobs/1"))
+
+    def test_a_later_fault_is_no_cause_of_an_event(self):
+        scenario = f"{SETTLED}; watch a; put a 1; put a 1; run 100ms; crash n2; crash n3; run 8s"
+        self.assertNotIn("crash", self.opening(scenario, "repeated-event w1"))
+
+    def test_a_time_on_a_skewed_clock_says_so(self):
+        said = after(f"{SETTLED}; clock n3 200; lease grant 10; run 7s", "why L1")
+        self.assertRegex(said, r"for 10\.\d s.* by n3's own clock: the real time was 5\.\d s")
+        self.assertRegex(said, r"deadline at 6\.\d s")
+        said = self.opening(f"{SETTLED}; clock n1 10; clock n2 10; crash n3; run 3s", "no leader")
+        self.assertIn("its own clock, which runs at 10 percent", said)
+
+    def test_one_lost_message_does_not_stand_for_unlike_faults(self):
+        said = self.opening("cluster 5 --seed 108; settle; crash n1; cut n2->n4; cut n3->n4; run 6s", "leader")
+        self.assertRegex(said, "no timely reply from n1, n2 and n3, which left 2 of 5 voters. n2's .* lost on a cut link")
+
+    def test_a_loss_that_the_quorum_could_spare_is_left_out(self):
+        faults = "disk n4 slow 800ms; link n1<->n3 latency 300ms; crash n5"
+        said = self.opening(f"cluster 5 --seed 143; settle; put a 1; {faults}; get a", "slow")
+        self.assertIn("n1's leader was n3", said)
+        self.assertNotIn("n5", said)
+
+    def test_a_proposal_to_a_crashed_leader_takes_one_clause(self):
+        said = after(f"{SETTLED}; crash leader; put color blue", "why request")
+        self.assertIn("because n1 forwarded it to the leader n3, which was down. The put has no effect.", said)
+        self.assertIn("The leader n3 crashes.", said)
+
+    def test_the_rule_that_decided_is_named(self):
+        users = "user add root:pw; user grant-role root root; role add r; role grant-permission r write /p --prefix"
+        users += "; user add u:pw; user grant-role u r; auth enable"
+        learner = "run 5s; member add n4 --learner --peer-urls=http://127.0.0.1:42380; join n4; run 2s"
+        flip = "put a hello; run 1s; stop n2; flip n2 key a; restart n2; run 12s"
+        for scenario, question, rule in [
+            (f"{SETTLED}; {users}; put /pay 1 --user=u:pw", "allowed", "role r granted write on /p*"),
+            (f"{SETTLED}; {users}; partition n1; get a --consistency=s --user=u:pw", "request", "login needs a leader"),
+            ("cluster 5; settle; crash n4; crash n5; run 6s; member remove n3", "request", "leave 2 of 4 voters"),
+            (f"{SETTLED}; {learner}; crash n1; crash n2; put a 1 --endpoints=n3", "request", "learner does not count"),
+            (f"cluster 3 --corrupt-check-time=5s; settle; {flip}; put b 1", "request", "members' hashes"),
+            ("cluster 1 --auto-compaction-mode=revision --auto-compaction-retention=1; put a 1", "no compaction", "5 minutes"),
+        ]:
+            with self.subTest(rule):
+                self.assertIn(rule, self.opening(scenario, question))
+
+    def test_the_first_revocation_of_a_lease_is_a_question_about_the_lease(self):
+        scenario = f"{SETTLED}; lease grant 2; run 4s"
+        self.assertEqual(answer(scenario, answer(scenario, "L1")["links"][-1]["step"])["question"], "Why did lease L1 expire?")
+
+
+class Rows(unittest.TestCase):
+    def test_a_cut_is_told_once(self):
+        said = after("cluster 5 --seed 108; settle; crash n1; cut n2->n4; cut n3->n4; run 6s", "why leader")
+        self.assertEqual(said.count("link from n2 to n4"), 1)
+
+    def test_a_line_is_not_named_after_its_last_step(self):
+        restore = "snapshot save b.db; put a 2; snapshot restore b.db; restart n1; restart n2; restart n3; settle"
+        self.assertIn("n1, n2 and n3 are down", after(f"{SETTLED}; {restore}; get a --rev=2", "why request"))
+        said = after("cluster 3 --pre-vote=false; settle; partition n1 for 5s; run 9s", "why leader")
+        self.assertIn("The partition ends.", said)
+
+    def test_a_story_does_not_repeat_the_states_of_its_opening(self):
+        scenario = f"{SETTLED}; watch a --endpoints=n2 --require-leader=false; partition n2; put a 1; run 5s"
+        said = after(scenario, "why no event w1")
+        self.assertEqual(said.count("stays open"), 1)
+        self.assertIn("In the end, w1 receives nothing.", said)
+
+    def test_the_other_run_applies_a_put_only_after_it_is_sent(self):
+        said = after(f"{SETTLED}; crash n2; stop n1; put a 1 --endpoints=n3", "why request")
+        self.assertLess(said.index("c1 sends"), said.index("Other run: n3 applies"))
+
+
+class Margins(unittest.TestCase):
+    def test_a_fault_that_shortens_a_delay_has_none(self):
+        faults = "link n2 latency 10ms; freeze n3 for 3s; clock n2 105"
+        reply = answer(f"cluster 3 --seed 131; settle; put a 1; {faults}; get a", "request")
+        self.assertEqual([one["command"] for one in reply["margins"]], ["freeze n3 for 3s"])
+
+    def test_a_lease_that_is_only_about_to_end_has_survived(self):
+        scenario = f"{SETTLED}; lease grant 10; put s up --lease=L1; clock n3 300; run 5s"
+        (margin,) = answer(scenario, "L1")["margins"]
+        for key, exists in (("survived", "true"), ("not_survived", "false")):
+            self.assertEqual(after(scenario.replace("clock n3 300", margin[key]), 'print exists("s")').strip(), exists)
+
+    def test_a_line_whose_length_does_not_matter_has_none(self):
+        flip = "put a hello; run 1s; stop n2; flip n2 key a; restart n2; run 12s; put b 1"
+        self.assertEqual(answer(f"cluster 3 --corrupt-check-time=5s; settle; {flip}", "request")["margins"], [])
+
+
 class Remedies(unittest.TestCase):
     def helpful(self, scenario, question):
         return [one["name"] for one in answer(scenario, question)["remedies"] if one["helps"]]
@@ -346,6 +440,11 @@ class Remedies(unittest.TestCase):
 
     def test_a_lock_is_not_taken_from_a_holder_that_is_alive(self):
         self.assertEqual(self.helpful(f"{Stories.LOCKS}; run 12s", "B"), [])
+
+    def test_the_expiry_of_a_killed_holder_is_no_side_effect(self):
+        scenario = f"{Stories.LOCKS}; cancel A --kill; run 4s; crash leader; run 5s"
+        self.assertRegex(said := after(scenario, "why lock B"), "prevented it: a lease TTL")
+        self.assertNotIn("worse", said)
 
     def test_the_replay_of_a_retry_says_that_it_succeeds(self):
         scenario = f"{SETTLED}; partition n1 for 6s; put a 1 --endpoints=n1; run 3s"

@@ -19,7 +19,7 @@ namespace orrery::explain {
 // -- follow_writes.cc
 
 // The log entry and the request behind a change of the replicated state.
-struct Write {
+struct LoggedWrite {
   std::size_t step = 0;      // in which a member applied it; 0 = before the run began
   std::uint32_t member = 0;  // that member
   Index entry = {};          // 0 = the step applied no entry, as in a restart
@@ -31,20 +31,20 @@ struct Write {
 };
 
 // The write of an entry that the step appended or applied.
-Write write_of_entry(Slice& slice, std::size_t step, const raftpb::Entry& entry);
+LoggedWrite write_of_entry(Slice& slice, std::size_t step, const raftpb::Entry& entry);
 // What the step applied.
-Write write_of_step(Slice& slice, std::size_t step);
+LoggedWrite write_of_step(Slice& slice, std::size_t step);
 // The write of a revision that exists, or was acknowledged, at the slice's position.
-Write write_of_revision(Slice& slice, std::int64_t revision);
+LoggedWrite write_of_revision(Slice& slice, std::int64_t revision);
 
 // The write that made a monotonic state of a member's memory, on the member that had it first.
 template <class Predicate>
-Write write_of_state(Slice& slice, std::size_t until, const Predicate& holds) {
+LoggedWrite write_of_state(Slice& slice, std::size_t until, const Predicate& holds) {
   const auto on_any = [&](const sim::World& world) {
     return std::ranges::any_of(sim::all_running(world),
                                [&](const server::VolatileState* memory) { return holds(*memory); });
   };
-  Write out = write_of_step(slice, slice.since(until, on_any));
+  LoggedWrite out = write_of_step(slice, slice.since(until, on_any));
   // A restart makes the state a second time, without an entry.
   for (std::size_t from = out.step == 0 ? until : out.step; out.entry == Index(0);) {
     from = trace::last_stop(slice.run(), from);
@@ -56,15 +56,16 @@ Write write_of_state(Slice& slice, std::size_t until, const Predicate& holds) {
 }
 
 // The lease that the write revoked, or 0.
-LeaseId revoked_lease(const Write& write);
+LeaseId revoked_lease(const LoggedWrite& write);
 SlicedFact& add_request(Slice& slice, std::size_t step, FactPlaces places,
                         const rpc::Request& request);
 // These add the request, and return its name as the operand {write}: `c1's "put k v"`.
-narration::Operand add_sending(Slice& slice, const Write& write, LinkRole role = LinkRole::Setup);
+narration::Operand add_sending(Slice& slice, const LoggedWrite& write,
+                               LinkRole role = LinkRole::Setup);
 narration::Operand add_sending(Slice& slice, const FoundCall& call,
                                LinkRole role = LinkRole::Setup);
 // The request and its application. Returns the fact of the latter.
-SlicedFact& follow_write(Slice& slice, const Write& write, LinkRole role = LinkRole::Setup);
+SlicedFact& follow_write(Slice& slice, const LoggedWrite& write, LinkRole role = LinkRole::Setup);
 SlicedFact& follow_revision(Slice& slice, std::int64_t revision, LinkRole role = LinkRole::Setup);
 
 // -- follow_calls.cc
@@ -117,12 +118,14 @@ void follow_allowance(Slice& slice, const FollowedRequest& followed);
 std::string lease_name(Slice& slice, LeaseId id);
 bool has_lease(const sim::World& world, LeaseId id);
 // The write after which the lease is gone. Its step is 0 if the lease exists or never did.
-Write end_of_lease(Slice& slice, LeaseId id);
-void follow_lease_end(Slice& slice, LeaseId id, const Write& end);
+LoggedWrite end_of_lease(Slice& slice, LeaseId id);
+void follow_lease_end(Slice& slice, LeaseId id, const LoggedWrite& end);
 // Returns whether the lease has outlived its TTL without a client's renewal.
 bool follow_living_lease(Slice& slice, LeaseId id);
 // Either of the two. Returns false, and adds nothing, if the lease never existed.
 bool follow_lease(Slice& slice, LeaseId id);
+// The time at which the member's clock will show `reading` if it keeps its pace. Empty if it stands still.
+std::optional<Nanos> time_of_reading(const sim::World& world, std::uint32_t member, Nanos reading);
 // Adds nothing unless the lease got a longer TTL than its client asked for.
 void follow_raised_ttl(Slice& slice, LeaseId id);
 // Asks about the whole result of the program that renews the lease, or of the one with this name.
@@ -137,7 +140,7 @@ void follow_key(Slice& slice, std::uint32_t member, const Blob& key,
 // exists although it was deleted.
 bool follow_detachment(Slice& slice, const Blob& key, std::int64_t revision);
 bool follow_return(Slice& slice, std::uint32_t member, const mvccpb::KeyValue& kv);
-Write write_of_absence(Slice& slice, std::uint32_t member, const Blob& key);
+LoggedWrite write_of_absence(Slice& slice, std::uint32_t member, const Blob& key);
 // What a get found. `missed` is the write that it should have seen, if any.
 void follow_read(Slice& slice, const trace::TracedRequest& request, const FoundCall& missed);
 // Adds nothing unless the cluster was rebuilt from older data.
@@ -228,7 +231,15 @@ void follow_missing_leader(Slice& slice);
 void add_leader_changes(Slice& slice, std::size_t from, std::size_t until);
 // What keeps every member from a quorum. Empty if one can reach it.
 std::vector<trace::Blocker> blockers_of_any_quorum(const sim::World& world);
+// What takes the running member's quorum away. A slow disk or link only delays it.
+trace::Obstacle lasting_quorum_obstacle(const sim::World& world, std::uint32_t leader);
 bool only_delays(const trace::Blocker& blocker);
+bool is_fault_or_repair(const sim::Action& action);
+// Adds nothing unless the member's clock runs fast or slow, which changes the meaning of the time that it has counted.
+void add_clock_pace(Slice& slice, std::uint32_t member, std::size_t position);
+// One lost message stands for the others only if they all were lost in the same way. Unless that is so, and if the
+// running member lacks a quorum at the stretch's position, this names the voters that it misses, and returns true.
+bool follow_unheard_voters(Slice& slice, std::uint32_t member, Slice::Stretch stretch);
 // The member's election timer. requires: it runs etcd
 SlicedFact& add_election_timer(Slice& slice, KindName kind, std::uint32_t member,
                                std::size_t position);
@@ -246,6 +257,8 @@ SlicedFact* add_first_loss(Slice& slice, std::uint32_t from, std::uint32_t to,
 bool follow_forgotten_commit(Slice& slice, std::uint32_t member, Index least = {});
 // The request of the entry, and its first append. Returns the step of that.
 std::size_t follow_append(Slice& slice, const raftpb::Entry& entry, std::size_t until);
+// Adds nothing unless a learner of the running leader has the entry.
+void add_uncounted_learner(Slice& slice, std::uint32_t leader, Index entry, std::size_t position);
 // How many disks have the entry, by which the running leader commits it or not.
 void follow_replication(Slice& slice, std::uint32_t leader, raft::EntryId entry,
                         std::size_t position);

@@ -109,12 +109,15 @@ SlicedFact& add_commit_wait(Slice& slice, const CallWait& wait, const narration:
   const std::size_t voters = leader == nullptr ? 0 : leader->raft.cluster().voters.ids().size();
   const std::uint32_t successor = trace::superseded_on(*wait.attempt, world, position);
   if (voters != 0 && successor == 0 && disks.size() < raft::majority_of(voters)) {
-    return slice.add_wait("wait-quorum", wait.stretch, {appended.member},
-                          {call,
-                           entry,
-                           {"disks", disks.size()},
-                           {"voters", voters},
-                           {"needed", raft::majority_of(voters)}});
+    SlicedFact& out = slice.add_wait("wait-quorum", wait.stretch, {appended.member},
+                                     {call,
+                                      entry,
+                                      {"disks", disks.size()},
+                                      {"voters", voters},
+                                      {"needed", raft::majority_of(voters)}});
+    add_uncounted_learner(slice, appended.member,
+                          Index(static_cast<std::uint64_t>(appended.number)), position);
+    return out;
   }
   SlicedFact& out = slice.add_wait("wait-commit", wait.stretch, {appended.member}, {call, entry});
   if (successor != 0) slice.add_state("entry-superseded", position, {successor}, {entry}).remarks();
@@ -212,21 +215,67 @@ SlicedFact& add_call_wait(Slice& slice, const TracedRequest& request, CallWait w
   return add_handler_wait(slice, request, wait, call);
 }
 
-// The first message of the call that was lost during the wait.
-void follow_call_loss(Slice& slice, const TracedRequest& request, const CallWait& wait) {
+// A leader that has a quorum needs no other follower than the call's endpoint.
+bool is_spare_message(const sim::World& world, const flow::Loss& loss, std::uint32_t endpoint) {
+  const server::Address leader = server::member_address(sim::leader_number(world));
+  const bool is_by_chance =
+      loss.reason == flow::LossReason::LossyLink || loss.reason == flow::LossReason::Dropped;
+  if (is_by_chance || leader.no == 0 || (loss.item.at != leader && loss.item.to != leader))
+    return false;
+  const server::Address peer = loss.item.at == leader ? loss.item.to : loss.item.at;
+  return peer.kind == server::Address::Kind::Member && peer.no != endpoint &&
+         lasting_quorum_obstacle(world, leader.no).empty();
+}
+
+// A proposal that never reached the leader says all that its wait would. Null for any other loss.
+SlicedFact* add_lost_proposal(Slice& slice, std::size_t step, const flow::Loss& loss,
+                              const narration::Operand& call) {
+  const bool is_cut = loss.reason == flow::LossReason::CutLink;
+  if (loss.item.name != "MsgProp" || (!is_cut && loss.reason != flow::LossReason::ReceiverDown))
+    return nullptr;
+  return &slice.add(is_cut ? KindName("forwarded-cut") : KindName("forwarded-down"), step,
+                    {loss.item.at, loss.item.to}, {call});
+}
+
+// The first message of the call that was lost during the wait, whose fact is `waited`. Returns false if none was.
+bool follow_call_loss(Slice& slice, const TracedRequest& request, const CallWait& wait,
+                      SlicedFact& waited) {
   constexpr std::size_t kMaxSteps = 2'000;
   if (slice.flow() == nullptr || request.is_watch || request.client == 0 ||
       wait.stretch.step > request.first_step + kMaxSteps)
-    return;
+    return false;
+  const narration::Fact& fact = waited.link.fact;
+  if (wait.progress == AttemptProgress::Replicating &&
+      follow_unheard_voters(slice, fact.at.no, {fact.step, fact.last_step}))
+    return true;
   flow::Trail trail({flow::Followed::Kind::Call, request.client, request.call, request.first_step});
   trail.read_to(*slice.flow(), std::min(wait.stretch.position, wait.stretch.step + kMaxSteps));
   for (const auto& [step, one] : trail.steps()) {
     if (step < wait.stretch.step || step > wait.stretch.position || !one.loss) continue;
-    if (SlicedFact* loss = add_loss(slice, step, *one.loss)) {
-      loss->decides();
-      return;
-    }
+    if (is_spare_message(slice.world_at(step), *one.loss, wait.attempt->member)) continue;
+    SlicedFact* loss = wait.progress == AttemptProgress::Forwarded
+                           ? add_lost_proposal(slice, step, *one.loss, call_operand(slice, request))
+                           : nullptr;
+    if (loss != nullptr) waited.as(SlicedFact::Part::Row).link.weight = FactWeight::Deciding;
+    if (loss == nullptr) loss = add_loss(slice, step, *one.loss);
+    if (loss == nullptr) continue;
+    loss->decides();
+    return true;
   }
+  return false;
+}
+
+// Without a lost message, nothing else would say whom the endpoint waited for.
+void add_awaited_leader(Slice& slice, const CallWait& wait) {
+  const sim::World& world = slice.world_at(wait.stretch.step);
+  const std::uint32_t no = wait.attempt->member;
+  const server::VolatileState* memory = sim::find_running(world, no);
+  const bool asks_leader =
+      wait.progress == AttemptProgress::ReadIndex || wait.progress == AttemptProgress::Forwarded;
+  if (!asks_leader || memory == nullptr || memory->raft.leader() == NodeId(0)) return;
+  if (const std::uint32_t leader = world.number_of(memory->raft.leader());
+      leader != 0 && leader != no)
+    slice.add_state("leader-of-wait", wait.stretch.step, {no, leader}).decides();
 }
 
 // Faults that are too mild to block anything still explain a delay.
@@ -484,8 +533,15 @@ void follow_waits(Slice& slice, const TracedRequest& request) {
     return std::pair(one.stretch.end == 0 && one.progress != AttemptProgress::Delivered,
                      one.length);
   });
-  add_call_wait(slice, request, waits.front()).decides();
-  follow_call_loss(slice, request, waits.front());
+  SlicedFact& longest = add_call_wait(slice, request, waits.front()).decides();
+  if (const auto* read = get_if<rpc::RangeRequest>(&request.request);
+      read != nullptr && read->serializable && !request.user.empty() &&
+      longest.kind == &KindName("wait-login").row() &&
+      waits.front().progress != AttemptProgress::InFlight &&
+      waits.front().progress != AttemptProgress::Responded)
+    slice.add_state("login-needs-quorum", 0, {}).decides();
+  if (!follow_call_loss(slice, request, waits.front(), longest))
+    add_awaited_leader(slice, waits.front());
   suspect_during(slice, request, waits.front());
   follow_leaderless_endpoint(slice, waits.front());
   for (const CallWait& one : waits | std::views::drop(1) | std::views::take(kMaxOtherWaits)) {

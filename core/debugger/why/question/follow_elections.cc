@@ -1,7 +1,9 @@
 // Follows a change of leader back to the election timer, and from there forward along the heartbeats and votes that
 // were awaited.
 #include <algorithm>
+#include <map>
 #include <ranges>
+#include <set>
 
 #include "narration/list_format.h"
 #include "narration/state_change.h"
@@ -163,9 +165,11 @@ void follow_higher_term(Slice& slice, const TermLeader& old, Term term, std::siz
 
 void follow_lost_quorum(Slice& slice, std::uint32_t leader, std::size_t step) {
   const Slice::Stretch stretch{slice.timeouts_before(step, 10), step - 1};
-  SlicedFact* loss = add_first_loss(slice, leader, 0, stretch);
-  if (loss == nullptr) loss = add_first_loss(slice, 0, leader, stretch);
-  if (loss != nullptr) loss->decides();
+  if (!follow_unheard_voters(slice, leader, stretch)) {
+    SlicedFact* loss = add_first_loss(slice, leader, 0, stretch);
+    if (loss == nullptr) loss = add_first_loss(slice, 0, leader, stretch);
+    if (loss != nullptr) loss->decides();
+  }
   follow_blockers(slice, trace::quorum_obstacle(slice.world_at(step - 1), leader).blockers,
                   step - 1);
 }
@@ -203,6 +207,27 @@ void add_lack_of_candidates(Slice& slice) {
 bool only_delays(const trace::Blocker& blocker) {
   return blocker.kind == trace::Blocker::Kind::SlowDisk ||
          blocker.kind == trace::Blocker::Kind::DegradedLink;
+}
+
+trace::Obstacle lasting_quorum_obstacle(const sim::World& world, std::uint32_t leader) {
+  const auto voters = world.member(leader).running().raft.cluster().voters.ids();
+  std::vector<trace::Blocker> blockers;
+  std::size_t heard = 0;
+  for (const NodeId id : voters) {
+    const trace::Obstacle one = trace::member_obstacle(world, leader, id);
+    if (std::ranges::all_of(one.blockers, only_delays)) {
+      ++heard;
+    } else {
+      blockers.insert(blockers.end(), one.blockers.begin(), one.blockers.end());
+    }
+  }
+  if (heard >= raft::majority_of(voters.size())) return {};
+  return trace::obstacle_of(world, std::move(blockers));
+}
+
+bool is_fault_or_repair(const sim::Action& action) {
+  return narration::is_act_of_people(action) && !holds_alternative<sim::Submit>(action) &&
+         !holds_alternative<sim::Wait>(action);
 }
 
 TermLeader leader_of_term(Slice& slice, Term term) {
@@ -296,9 +321,14 @@ SlicedFact& add_campaign(Slice& slice, const Candidacy& campaign) {
 
 void follow_defeat(Slice& slice, const Candidacy& campaign) {
   const std::uint32_t no = campaign.member;
-  for (std::size_t i = 0; i < campaign.refusals.size(); ++i)
-    add_vote_refusal(slice, campaign.refusals[i])
-        .as(i == 0 ? SlicedFact::Part::Reason : SlicedFact::Part::Detail);
+  // Each reason is told once, and each voter gets one row.
+  std::set<const FactKind*> reasons;
+  std::set<server::Address> refusers;
+  for (const std::size_t step : campaign.refusals) {
+    SlicedFact& refusal = add_vote_refusal(slice, step);
+    if (!refusers.insert(refusal.link.fact.at).second) refusal.as(SlicedFact::Part::Detail);
+    if (reasons.insert(refusal.kind).second) refusal.decides();
+  }
   const sim::World& world = slice.world_at(campaign.last_step);
   const raft::Raft& raft = world.member(no).running().raft;
   if (campaign.refusals.empty() && raft.votes() != nullptr && slice.flow() != nullptr) {
@@ -315,8 +345,10 @@ void follow_defeat(Slice& slice, const Candidacy& campaign) {
                     {"voters", narration::format_list(voters)}})
         .decides();
     follow_forgotten_commit(slice, no);
-    if (SlicedFact* loss = add_first_loss(slice, no, 0, {campaign.step, campaign.last_step}))
-      loss->decides();
+    const Slice::Stretch stretch{campaign.step, campaign.last_step};
+    SlicedFact* loss =
+        follow_unheard_voters(slice, no, stretch) ? nullptr : add_first_loss(slice, no, 0, stretch);
+    if (loss != nullptr) loss->decides();
   }
   follow_blockers(slice, trace::quorum_obstacle(slice.world_at(campaign.step), no).blockers,
                   campaign.step);
@@ -379,14 +411,58 @@ std::vector<trace::Blocker> blockers_of_any_quorum(const sim::World& world) {
   return all;
 }
 
+void add_clock_pace(Slice& slice, std::uint32_t member, std::size_t position) {
+  const sim::Clock* clock = slice.world_at(position).clocks().find(member);
+  if (clock != nullptr && clock->pace() != sim::kRightPace)
+    slice.add_state("own-clock", position, {member}, {{"percent", clock->pace()}}).decides();
+}
+
+bool follow_unheard_voters(Slice& slice, std::uint32_t member, Slice::Stretch stretch) {
+  const sim::World& world = slice.world_at(stretch.position);
+  if (sim::find_running(world, member) == nullptr || slice.flow() == nullptr) return false;
+  // A slow voter may well have replied, unless the others alone would have been a quorum.
+  trace::Obstacle obstacle = lasting_quorum_obstacle(world, member);
+  if (obstacle.empty()) obstacle = trace::quorum_obstacle(world, member);
+  std::set<trace::Blocker::Kind> kinds;
+  for (const trace::Blocker& one : obstacle.blockers) kinds.insert(one.kind);
+  if (kinds.size() < 2) return false;
+  const auto voters = world.member(member).running().raft.cluster().voters.ids();
+  std::map<std::string, std::uint32_t> unheard;
+  for (const NodeId id : voters) {
+    const std::vector<trace::Blocker> own = trace::member_obstacle(world, member, id).blockers;
+    if (std::ranges::find_first_of(own, obstacle.blockers) == own.end()) continue;
+    // What holds up the member itself says nothing about its peers.
+    if (world.number_of(id) == member) return false;
+    unheard[trace::member_name(world, id)] = world.number_of(id);
+  }
+  slice
+      .add_state("voters-unheard", stretch.position, {member},
+                 {{"others", narration::format_list(std::ranges::to<std::vector<std::string>>(
+                                 unheard | std::views::keys))},
+                  {"heard", voters.size() - unheard.size()},
+                  {"voters", voters.size()}})
+      .decides();
+  bool is_first = true;
+  for (const auto& [name, no] : unheard) {
+    // That a member which is down gets no messages is no news.
+    if (no == 0 || !world.member(no).up()) continue;
+    SlicedFact* loss = add_first_loss(slice, member, no, stretch);
+    if (loss == nullptr) loss = add_first_loss(slice, no, member, stretch);
+    if (loss != nullptr && std::exchange(is_first, false)) loss->decides();
+  }
+  return true;
+}
+
 SlicedFact& add_election_timer(Slice& slice, KindName kind, std::uint32_t member,
                                std::size_t position) {
   const sim::World& world = slice.world_at(position);
   const raft::State& state = world.member(member).running().raft.state();
   const std::int64_t tick = world.settings_of(member).raft.tick.value();
-  return slice.add_state(kind, position, {member},
-                         {{"elapsed", Nanos(state.election_elapsed * tick)},
-                          {"time", Nanos(state.randomized_election_timeout * tick)}});
+  SlicedFact& out = slice.add_state(kind, position, {member},
+                                    {{"elapsed", Nanos(state.election_elapsed * tick)},
+                                     {"time", Nanos(state.randomized_election_timeout * tick)}});
+  add_clock_pace(slice, member, position);
+  return out;
 }
 
 void follow_missing_leader(Slice& slice) {
@@ -395,8 +471,8 @@ void follow_missing_leader(Slice& slice) {
   const std::uint32_t next = next_to_campaign(slice.world());
   std::vector<Candidacy> campaigns =
       campaigns_between(slice, slice.timeouts_before(now, 25), now, old.term);
-  // A campaign that began a moment ago has had no chance yet.
-  if (campaigns.size() > 1 && slice.time_between(campaigns.back().step, now) < millis(10))
+  // The votes of a campaign that has just begun may still be on their way.
+  while (campaigns.size() > 1 && campaigns.back().step > slice.timeouts_before(now, 3))
     campaigns.pop_back();
   if (!campaigns.empty()) {
     add_campaign(slice, campaigns.back());

@@ -103,7 +103,7 @@ void follow_unwritten_key(Slice& slice, std::uint32_t member, const Blob& key) {
 }
 
 void follow_absence(Slice& slice, std::uint32_t member, const Blob& key) {
-  const Write write = write_of_absence(slice, member, key);
+  const LoggedWrite write = write_of_absence(slice, member, key);
   if (write.step == 0) return follow_unwritten_key(slice, member, key);
   if (const LeaseId lease = revoked_lease(write); lease != LeaseId(0)) {
     slice
@@ -164,7 +164,7 @@ void add_recovery(Slice& slice) {
 }
 
 // A compaction also removes the tombstone, and then only the history of the run shows when the key went.
-Write write_of_absence(Slice& slice, std::uint32_t member, const Blob& key) {
+LoggedWrite write_of_absence(Slice& slice, std::uint32_t member, const Blob& key) {
   const server::VolatileState& memory = slice.world().member(member).running();
   if (const mvcc::KeyIndex* index = memory.store.index().find_key(key))
     return write_of_revision(slice, index->modified().main);
@@ -175,7 +175,7 @@ Write write_of_absence(Slice& slice, std::uint32_t member, const Blob& key) {
   const std::size_t written = write_of_revision(slice, revision).step;
   add_sending(slice, put);
   // A deletion leaves the index before its revision appears.
-  Write out = write_of_step(
+  LoggedWrite out = write_of_step(
       slice, slice.since_after(written, slice.position(), [&](const sim::World& world) {
         return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* one) {
           return one->store.current_revision() >= revision && !has_live_key(*one, key);
@@ -192,7 +192,7 @@ Write write_of_absence(Slice& slice, std::uint32_t member, const Blob& key) {
 }
 
 bool follow_detachment(Slice& slice, const Blob& key, std::int64_t revision) {
-  const Write write = revision <= 1 ? Write() : write_of_revision(slice, revision);
+  const LoggedWrite write = revision <= 1 ? LoggedWrite() : write_of_revision(slice, revision);
   if (write.entry == Index(0)) return false;
   const server::VolatileState& memory = slice.world_at(write.step).member(write.member).running();
   const auto before = key_on(memory, key, revision - 1);
@@ -225,7 +225,7 @@ bool follow_return(Slice& slice, std::uint32_t member, const mvccpb::KeyValue& k
   if (removal == 0) return false;
   follow_revision(slice, kv.create_revision, LinkRole::Trigger).decides();
   follow_revision(slice, removal).decides();
-  const Write created = write_of_revision(slice, kv.create_revision);
+  const LoggedWrite created = write_of_revision(slice, kv.create_revision);
   if (created.sent != 0 && created.sent < write_of_revision(slice, removal).sent)
     slice.add_state("overtaken", 0, {}, {add_sending(slice, created)}).remarks();
   if (kv.lease != LeaseId(0)) follow_lease_of_key(slice, kv);

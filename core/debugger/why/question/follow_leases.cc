@@ -81,14 +81,15 @@ LeaseTimer timer_at(Slice& slice, LeaseId id, std::uint32_t member, std::size_t 
 SlicedFact& add_lease_timer(Slice& slice, LeaseId id, const LeaseTimer& timer) {
   const sim::World& then = slice.world_at(timer.started);
   const Nanos length(timer.expiry - then.clock_of(timer.member));
-  const Nanos deadline = then.now() + length.value();
+  const std::optional<Nanos> deadline = time_of_reading(then, timer.member, timer.expiry);
+  const narration::Operand name{"lease", lease_name(slice, id)};
+  if (!deadline) return slice.add("ttl-stands", timer.started, {timer.member}, {name});
   KindName kind = "ttl-started";
   if (timer.start == LeaseTimer::Start::Renewal) kind = "ttl-renewed";
   if (timer.start == LeaseTimer::Start::Election) kind = "ttl-extended";
-  SlicedFact& out =
-      slice.add(kind, timer.started, {timer.member},
-                {{"lease", lease_name(slice, id)}, {"time", length}, {"deadline", deadline}});
-  out.link.fact.until = deadline;
+  SlicedFact& out = slice.add(kind, timer.started, {timer.member},
+                              {name, {"time", length}, {"deadline", *deadline}});
+  out.link.fact.until = *deadline;
   return out;
 }
 
@@ -154,7 +155,7 @@ bool follow_idle_renewer(Slice& slice, LeaseId id, Slice::Stretch stretch) {
 }
 
 // A client that has given the lease up did so for want of a response, perhaps before a leader last restarted the TTL.
-// Returns when it got its last one in time, or else `started`.
+// Returns when it got its last one in time, which is 0 if it got none. For any other lease, returns `started`.
 Nanos awaited_since(const sim::World& world, LeaseId id, Nanos started) {
   for (const auto& [no, owner] : world.clients()) {
     for (const client::ClientDecision& one : owner->decisions()) {
@@ -163,7 +164,7 @@ Nanos awaited_since(const sim::World& world, LeaseId id, Nanos started) {
         return renews(call, id) && call.returned && *call.returned < one.time && call.answer &&
                !call.answer->error;
       });
-      if (last) return std::min(started, *last.call->returned);
+      return last ? std::min(started, *last.call->returned) : Nanos(0);
     }
   }
   return started;
@@ -189,10 +190,10 @@ void follow_awaited_renewal(Slice& slice, LeaseId id, const LeaseTimer& timer,
 
   const auto followed =
       next ? trace_topic(slice, RequestTopic{next.client, next.number}, expired) : std::nullopt;
-  if (!followed) {
-    slice.add_state("no-renewal", 0, {}, {{"lease", lease_name(slice, id)}}).decides();
-  } else if (followed->trace.outcome == trace::RequestOutcome::Ok &&
-             followed->request.first_step < timer.started) {
+  if (!next) slice.add_state("no-renewal", 0, {}, {{"lease", lease_name(slice, id)}}).decides();
+  if (!followed) return;
+  if (followed->trace.outcome == trace::RequestOutcome::Ok &&
+      followed->request.first_step < timer.started) {
     follow_waits(slice, followed->request);
   } else if (followed->trace.outcome == trace::RequestOutcome::Ok) {
     add_sending(slice, followed->request);
@@ -209,7 +210,7 @@ void follow_awaited_renewal(Slice& slice, LeaseId id, const LeaseTimer& timer,
   }
 }
 
-void follow_expiry(Slice& slice, LeaseId id, const Write& end) {
+void follow_expiry(Slice& slice, LeaseId id, const LoggedWrite& end) {
   const narration::Operand name{"lease", lease_name(slice, id)};
   const std::uint32_t finder = revoker_in(slice.world_at(end.step - 1), id);
   const std::size_t proposed = slice.since(end.step - 1, [&](const sim::World& world) {
@@ -231,6 +232,8 @@ void follow_expiry(Slice& slice, LeaseId id, const Write& end) {
            {name, {"time", counted}, {"ttl", lease.ttl}})
       .cites(slice.condition_at(proposed, {"take_expired", "is_still_expired"}))
       .decides();
+  if (const Nanos real = slice.time_between(timer.started, proposed); real != counted)
+    slice.add_state("own-clock-took", proposed, {finder}, {{"time", real}}).decides();
   SlicedFact& start = follow_lease_timer(slice, id, timer);
   if (timer.start == LeaseTimer::Start::Election) {
     start.remarks();
@@ -251,6 +254,7 @@ bool follow_overdue_lease(Slice& slice, LeaseId id, std::uint32_t no, Nanos late
       .add_state("ttl-over", slice.position(), {no},
                  {{"lease", lease_name(slice, id)}, {"time", late}})
       .decides();
+  add_clock_pace(slice, no, slice.position());
   if (world.member(no).running().auth.provider_is_off())
     slice.add_state("token-provider-off", slice.position(), {no}).decides();
   follow_blockers(slice, obstacle.blockers, slice.position());
@@ -268,7 +272,7 @@ bool has_lease(const sim::World& world, LeaseId id) {
   return lease_on(world, furthest_member(world), id) != nullptr;
 }
 
-Write end_of_lease(Slice& slice, LeaseId id) {
+LoggedWrite end_of_lease(Slice& slice, LeaseId id) {
   if (furthest_member(slice.world()) == 0 || has_lease(slice.world(), id)) return {};
   const std::size_t alive = position_with_lease(slice, id);
   if (alive == 0) return {};
@@ -276,15 +280,22 @@ Write end_of_lease(Slice& slice, LeaseId id) {
   for (const server::VolatileState* memory : sim::all_running(slice.world_at(alive))) {
     if (memory->lessor.find(id) != nullptr) granted = std::max(memory->applied, memory->applying);
   }
-  return write_of_step(slice, slice.first_time(slice.position(), [&](const sim::World& world) {
-    return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
-      return std::max(memory->applied, memory->applying) > granted &&
-             memory->lessor.find(id) == nullptr;
-    });
-  }));
+  const LoggedWrite out =
+      write_of_step(slice, slice.first_time(slice.position(), [&](const sim::World& world) {
+        return std::ranges::any_of(sim::all_running(world),
+                                   [&](const server::VolatileState* memory) {
+                                     return std::max(memory->applied, memory->applying) > granted &&
+                                            memory->lessor.find(id) == nullptr;
+                                   });
+      }));
+  const auto is_gone = [&](const sim::World& world) { return !any_has_lease(world, id); };
+  if (out.step == 0 || revoked_lease(out) == id || !is_gone(slice.world_at(out.step - 1)))
+    return out;
+  // It went with the disks, long before the new log came as far as its grant.
+  return write_of_step(slice, slice.since_after(alive, out.step, is_gone));
 }
 
-void follow_lease_end(Slice& slice, LeaseId id, const Write& end) {
+void follow_lease_end(Slice& slice, LeaseId id, const LoggedWrite& end) {
   add_grant(slice, id);
   if (revoked_lease(end) == id && end.is_internal) return follow_expiry(slice, id, end);
   slice.note_cause(FoundCause::IntendedEnd);
@@ -293,6 +304,7 @@ void follow_lease_end(Slice& slice, LeaseId id, const Write& end) {
   } else {
     slice.add("lease-vanished", end.step, {end.member}, {{"lease", lease_name(slice, id)}})
         .decides();
+    add_recovery(slice);
   }
 }
 
@@ -316,6 +328,7 @@ bool follow_living_lease(Slice& slice, LeaseId id) {
                  slice.position(), {timer.member},
                  {name, {"time", left}, {"ttl", lease_on(world, timer.member, id)->ttl}})
       .decides();
+  add_clock_pace(slice, timer.member, slice.position());
   SlicedFact& start = follow_lease_timer(slice, id, timer);
   if (timer.start != LeaseTimer::Start::Grant) start.remarks();
   return timer.start == LeaseTimer::Start::Election;
@@ -326,9 +339,14 @@ bool follow_lease(Slice& slice, LeaseId id) {
     follow_living_lease(slice, id);
     return true;
   }
-  const Write end = end_of_lease(slice, id);
+  const LoggedWrite end = end_of_lease(slice, id);
   if (end.step != 0) follow_lease_end(slice, id, end);
   return end.step != 0;
+}
+
+std::optional<Nanos> time_of_reading(const sim::World& world, std::uint32_t member, Nanos reading) {
+  if (const sim::Clock* clock = world.clocks().find(member)) return clock->when(reading);
+  return world.now() + (reading - world.clock_of(member));
 }
 
 void follow_raised_ttl(Slice& slice, LeaseId id) {

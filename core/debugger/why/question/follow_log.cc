@@ -82,7 +82,7 @@ std::size_t follow_append(Slice& slice, const raftpb::Entry& entry, std::size_t 
   const std::size_t step =
       slice.first_time(until, [&](const sim::World& world) { return holder_in(world) != 0; });
   if (step == 0) return 0;
-  const Write write = write_of_entry(slice, step, entry);
+  const LoggedWrite write = write_of_entry(slice, step, entry);
   const narration::Operand name =
       write.client != 0
           ? add_sending(slice, write)
@@ -93,6 +93,19 @@ std::size_t follow_append(Slice& slice, const raftpb::Entry& entry, std::size_t 
            {name, {"entry", entry.index}, {"term", entry.term}})
       .remarks();
   return step;
+}
+
+void add_uncounted_learner(Slice& slice, std::uint32_t leader, Index entry, std::size_t position) {
+  const sim::World& world = slice.world_at(position);
+  const raft::Raft& leads = world.member(leader).running().raft;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory == nullptr || !leads.cluster().is_learner(world.member(no).id()) ||
+        !memory->raft.log().has({leads.log().term_or_zero(entry), entry}))
+      continue;
+    slice.add_state("learner-uncounted", position, {no}, {{"entry", entry}}).decides();
+    return;
+  }
 }
 
 void follow_replication(Slice& slice, std::uint32_t leader, raft::EntryId entry,
@@ -111,10 +124,12 @@ void follow_replication(Slice& slice, std::uint32_t leader, raft::EntryId entry,
       .add_state(kind, position, {leader},
                  {{"entry", entry.index},
                   {"disks", disks},
+                  {"confirmed", narration::confirmed_disks(world, leads, entry)},
                   {"voters", voters},
                   {"needed", raft::majority_of(voters)}})
       .as(!is_committed && has_quorum && is_old ? SlicedFact::Part::Remark
                                                 : SlicedFact::Part::Reason);
+  if (!is_committed && !has_quorum) add_uncounted_learner(slice, leader, entry.index, position);
   if (!is_old) return;
   slice
       .add_state("entry-old-term", position, {leader},

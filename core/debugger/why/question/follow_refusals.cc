@@ -40,9 +40,10 @@ void follow_auth_lag(Slice& slice, std::uint32_t member, std::size_t position) {
 void follow_auth_revision(Slice& slice, const Decision& d) {
   if (d.user.revision > d.run().auth.revision())
     return follow_auth_lag(slice, d.member, d.step - 1);
-  const Write write = write_of_state(slice, d.step - 1, [&](const server::VolatileState& memory) {
-    return memory.auth.revision() > d.user.revision;
-  });
+  const LoggedWrite write =
+      write_of_state(slice, d.step - 1, [&](const server::VolatileState& memory) {
+        return memory.auth.revision() > d.user.revision;
+      });
   if (!write.request) return;
   const std::uint64_t raised =
       slice.world_at(write.step).member(write.member).running().auth.revision();
@@ -230,6 +231,30 @@ void follow_dropped_proposal(Slice& slice, const Decision& d) {
   if (move) add_sending(slice, move, LinkRole::Trigger);
 }
 
+void add_quorum_after_removal(Slice& slice, const Decision& d) {
+  if (d.failed_guard("needed + 1") == nullptr) return;
+  const std::size_t voters = d.run().membership.voters() - 1;
+  slice
+      .add_state("removal-loses-quorum", 0, {d.member},
+                 {{"left", d.failed_fact("connected") - 1},
+                  {"voters", voters},
+                  {"needed", raft::majority_of(voters)}})
+      .decides();
+}
+
+// A client can raise the alarm too.
+void follow_corrupt_alarm(Slice& slice, std::size_t position) {
+  const LoggedWrite raised =
+      write_of_state(slice, position, [](const server::VolatileState& memory) {
+        return memory.alarms.any(rpc::AlarmType::Corrupt);
+      });
+  if (raised.is_internal) {
+    slice.add("hashes-differ", raised.step, {raised.member}).decides();
+  } else if (raised.client != 0) {
+    follow_write(slice, raised, LinkRole::Trigger).decides();
+  }
+}
+
 void follow_missing_lease(Slice& slice, LeaseId id) {
   if (id != LeaseId(0) && !has_lease(slice.world(), id) && !follow_lease(slice, id))
     slice.add_state("lease-unknown", 0, {}).decides();
@@ -246,6 +271,9 @@ void follow_operands(Slice& slice, const Decision& d, const trace::TracedRequest
   const auto is = [&](auto... codes) { return ((d.error->code == codes) || ...); };
   if (is(Errc::Compacted)) follow_compaction(slice, d.member, before);
   if (is(Errc::FutureRev)) follow_lag(slice, d.member, before);
+  if (is(Errc::FutureRev)) add_recovery(slice);
+  if (is(Errc::CorruptCluster)) follow_corrupt_alarm(slice, before);
+  if (is(Errc::UnhealthyCluster)) add_quorum_after_removal(slice, d);
   if (is(Errc::NoSpace)) follow_no_space(slice, d.member, before);
   if (is(Errc::LeaseNotFound)) follow_missing_lease(slice, d.failed_lease());
   if (is(Errc::AuthOldRevision)) follow_auth_revision(slice, d);
@@ -268,6 +296,24 @@ void follow_operands(Slice& slice, const Decision& d, const trace::TracedRequest
 
 // -- requests that were allowed
 
+// A grant of the very key is no surprise.
+void add_wider_grant(Slice& slice, const trace::PermissionCheck& check) {
+  const trace::Access* access = check.deciding();
+  if (access == nullptr || check.user.is_root) return;
+  for (const trace::RoleGrants& role : check.user.roles) {
+    for (const rpc::Permission& one : role.permissions) {
+      const bool has_type = one.type == access->type || one.type == rpc::PermissionType::ReadWrite;
+      if (!has_type || one.range_end.empty() ||
+          !range_covers(one.key, one.range_end, access->keys.key))
+        continue;
+      const std::string grant = text("{} on {}", trace::permission_text(one.type),
+                                     narration::describe_range(one.key, one.range_end));
+      slice.add_state("auth-granted", 0, {}, {{"role", role.role}, {"grants", grant}}).decides();
+      return;
+    }
+  }
+}
+
 void add_allowing_auth(Slice& slice, const FollowedRequest& followed,
                        const trace::Milestone& checked) {
   const std::uint32_t no = checked.member;
@@ -280,6 +326,7 @@ void add_allowing_auth(Slice& slice, const FollowedRequest& followed,
     slice.add("checked", checked.step, {no}, {{"check", permissions->sentence}})
         .in_view("auth")
         .decides();
+    add_wider_grant(slice, *permissions);
     if (permissions->user.is_root) slice.add_state("auth-root", 0, {}).remarks();
   } else if (followed.request.user.empty()) {
     slice.add("auth-no-user", checked.step, {no}).decides();

@@ -29,6 +29,13 @@ void add_auto_compaction(Slice& slice, std::size_t position) {
   if (const std::string retention = leader == 0 ? "" : retention_of(world, leader);
       !retention.empty()) {
     slice.add_state("auto-on", position, {leader}, {{"retention", retention}}).decides();
+    const Nanos due(world.member(leader).running().compactor.next - world.clock_of(leader));
+    if (world.settings_of(leader).compaction.every != Nanos(0)) {
+      slice.add_state("auto-by-period", position, {leader}).decides();
+    } else if (due > Nanos(0)) {
+      slice.add_state("auto-by-revision", position, {leader}, {{"time", due}}).decides();
+      add_clock_pace(slice, leader, position);
+    }
     return;
   }
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -55,7 +62,7 @@ std::size_t follow_defragmentation(Slice& slice, std::uint32_t member) {
     slice
         .add("defragmented-other", slice.position_at(*any.call->returned), {any.call->via},
              {add_sending(slice, any)})
-        .remarks();
+        .as(own ? SlicedFact::Part::Remark : SlicedFact::Part::Reason);
   }
   if (!own) return 0;
   const std::size_t done = slice.position_at(*own.call->returned);
@@ -95,7 +102,7 @@ FoundCall call_that_raised(Slice& slice, std::size_t step) {
 }
 
 // A restart with a larger quota can come between the request for the alarm and its entry.
-std::int64_t quota_behind(Slice& slice, std::uint32_t no, const Write& alarm) {
+std::int64_t quota_behind(Slice& slice, std::uint32_t no, const LoggedWrite& alarm) {
   bool is_awaited = false;
   if (const server::VolatileState* memory = sim::find_running(slice.world_at(alarm.step - 1), no)) {
     for (const auto& [number, handler] : memory->handlers)
@@ -122,7 +129,7 @@ void follow_compaction(Slice& slice, std::uint32_t member, std::size_t position)
   const auto has_it = [&](const server::VolatileState& memory) {
     return memory.store.compact_revision() >= revision;
   };
-  const Write write = write_of_state(slice, position, has_it);
+  const LoggedWrite write = write_of_state(slice, position, has_it);
   if (!write.request) {
     follow_write(slice, write).decides();
     return;
@@ -139,8 +146,8 @@ void follow_compaction(Slice& slice, std::uint32_t member, std::size_t position)
   }
   slice.note_cause(FoundCause::ClientCompaction);
   // Another member may have applied it first.
-  const Write own = write_of_step(slice, slice.since_on(member, position, has_it));
-  const Write& shown = own.request == write.request ? own : write;
+  const LoggedWrite own = write_of_step(slice, slice.since_on(member, position, has_it));
+  const LoggedWrite& shown = own.request == write.request ? own : write;
   slice
       .add("compacted", shown.step, {shown.member},
            {add_sending(slice, write, LinkRole::Trigger), {"revision", revision}})
@@ -174,8 +181,10 @@ void follow_file_contents(Slice& slice, std::uint32_t member, std::size_t positi
   const bool has_history = obsolete > live / 4;
   if (free * 2 >= size ? is_compacted || !has_history
                        : is_compacted && !has_history && free * 4 >= size) {
+    // `endpoint status` counts only the pages that were free at the last commit.
+    const bool is_reported = free == size - memory.backend.size_in_use();
     slice
-        .add_state("file-free", position, {member},
+        .add_state(is_reported ? KindName("file-free") : KindName("file-freed"), position, {member},
                    {{"free", free / kBytesInKib}, {"kib", size / kBytesInKib}})
         .decides();
     return;
@@ -232,9 +241,10 @@ void follow_no_space(Slice& slice, std::uint32_t member, std::size_t position) {
       world.member(member).running().alarms.list(rpc::AlarmType::NoSpace);
   if (alarms.empty()) return follow_lack_of_room(slice, member, position);
   const std::uint32_t no = world.number_of(alarms.front().member_id);
-  const Write raised = write_of_state(slice, position, [](const server::VolatileState& memory) {
-    return memory.alarms.any(rpc::AlarmType::NoSpace);
-  });
+  const LoggedWrite raised =
+      write_of_state(slice, position, [](const server::VolatileState& memory) {
+        return memory.alarms.any(rpc::AlarmType::NoSpace);
+      });
   const server::VolatileState* memory = sim::find_running(world, no);
   if (memory == nullptr || !raised.request) return;
   const std::int64_t quota = quota_behind(slice, no, raised);

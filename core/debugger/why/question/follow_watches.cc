@@ -147,10 +147,11 @@ void follow_watch_permission(Slice& slice, const FollowedWatch& one, const mvccp
   const std::size_t received = step_of_receipt(slice, one, event);
   const auto check = check_in(slice.world_at(received));
   if (!check || !check->is_enabled || !check->refusal) return;
-  const Write write = write_of_step(slice, slice.since(received, [&](const sim::World& world) {
-    const auto then = check_in(world);
-    return then && then->refusal;
-  }));
+  const LoggedWrite write =
+      write_of_step(slice, slice.since(received, [&](const sim::World& world) {
+        const auto then = check_in(world);
+        return then && then->refusal;
+      }));
   if (write.step < one.created || !write.request) return;
   slice
       .add("auth-revoked", write.step, {write.member},
@@ -333,7 +334,7 @@ void follow_event(Slice& slice, const FollowedWatch& one, const mvccpb::Event& e
 
 void follow_delivery(Slice& slice, const FollowedWatch& one, const mvccpb::Event& event) {
   const std::int64_t revision = event.kv.mod_revision;
-  const Write write = write_of_revision(slice, revision);
+  const LoggedWrite write = write_of_revision(slice, revision);
   const std::size_t received = step_of_receipt(slice, one, event);
   const std::uint32_t no =
       find_watch(slice.world_at(received), one.topic.client, one.topic.watch)->via;

@@ -31,7 +31,7 @@ const server::HandlerLane* proposer_of(Slice& slice, std::uint64_t request_id, s
 }
 
 // A retry has the same request as its first attempt, so the request alone identifies a call only as a last resort.
-void find_sender(Slice& slice, Write& write, std::uint64_t request_id) {
+void find_sender(Slice& slice, LoggedWrite& write, std::uint64_t request_id) {
   const sim::World& before = slice.world_at(write.step - 1);
   FoundCall sender;
   const server::HandlerLane* handler = handler_waiting_for(before, request_id);
@@ -54,7 +54,7 @@ void find_sender(Slice& slice, Write& write, std::uint64_t request_id) {
 }
 
 // A transaction is named only by its keys, so several attempts of one client would all have the same name.
-std::string attempt_text(Slice& slice, const Write& write) {
+std::string attempt_text(Slice& slice, const LoggedWrite& write) {
   const client::Client* owner = sim::find_client(slice.run().world(), write.client);
   if (owner == nullptr || !holds_alternative<rpc::TxnRequest>(*write.request)) return {};
   std::size_t own = 0;
@@ -75,8 +75,8 @@ std::string typed_request(Slice& slice, const rpc::Request& request) {
 
 }  // namespace
 
-Write write_of_entry(Slice& slice, std::size_t step, const raftpb::Entry& entry) {
-  Write out{.step = step, .entry = entry.index};
+LoggedWrite write_of_entry(Slice& slice, std::size_t step, const raftpb::Entry& entry) {
+  LoggedWrite out{.step = step, .entry = entry.index};
   if (entry.type == raftpb::EntryType::Normal) {
     if (const auto logged = datadir::decode_payload(entry.data.view()))
       out.request = logged->request;
@@ -86,19 +86,19 @@ Write write_of_entry(Slice& slice, std::size_t step, const raftpb::Entry& entry)
   return out;
 }
 
-Write write_of_step(Slice& slice, std::size_t step) {
+LoggedWrite write_of_step(Slice& slice, std::size_t step) {
   if (step == 0) return {};
   const sim::Action action = slice.run().action_before(step);
   const narration::StepScene scene(slice.world_at(step - 1), action, slice.world_at(step));
   const bool applies = scene.runs_on(server::LaneKind::Apply) && !scene.was->apply.install;
   const raftpb::Entry* entry = applies ? narration::current_entry(scene.was->apply) : nullptr;
-  Write out =
-      entry == nullptr ? Write{.step = step, .entry = {}} : write_of_entry(slice, step, *entry);
+  LoggedWrite out = entry == nullptr ? LoggedWrite{.step = step, .entry = {}}
+                                     : write_of_entry(slice, step, *entry);
   out.member = scene.member;
   return out;
 }
 
-Write write_of_revision(Slice& slice, std::int64_t revision) {
+LoggedWrite write_of_revision(Slice& slice, std::int64_t revision) {
   // A restart makes a revision appear a second time, so the search starts as early as it can.
   const FoundCall acknowledged = last_call(slice.world(), [&](const client::Call& call) {
     return acknowledged_revision(call) == revision;
@@ -110,7 +110,7 @@ Write write_of_revision(Slice& slice, std::int64_t revision) {
   });
 }
 
-LeaseId revoked_lease(const Write& write) {
+LeaseId revoked_lease(const LoggedWrite& write) {
   if (!write.request) return {};
   const auto* revoke =
       trace::message_in<rpc::LeaseRevokeRequest, rpc::LeaseRequest>(*write.request);
@@ -124,7 +124,7 @@ SlicedFact& add_request(Slice& slice, std::size_t step, FactPlaces places,
   return out;
 }
 
-narration::Operand add_sending(Slice& slice, const Write& write, LinkRole role) {
+narration::Operand add_sending(Slice& slice, const LoggedWrite& write, LinkRole role) {
   if (!write.request) return {"write", "an earlier write"};
   const std::string request = typed_request(slice, *write.request);
   if (write.client == 0) {
@@ -141,21 +141,22 @@ narration::Operand add_sending(Slice& slice, const Write& write, LinkRole role) 
 }
 
 narration::Operand add_sending(Slice& slice, const FoundCall& call, LinkRole role) {
-  return add_sending(slice,
-                     Write{.request = call.call->request,
-                           .client = call.client,
-                           .call = call.number,
-                           .sent = slice.step_of_call(call.client, call.number, slice.position())},
-                     role);
+  return add_sending(
+      slice,
+      LoggedWrite{.request = call.call->request,
+                  .client = call.client,
+                  .call = call.number,
+                  .sent = slice.step_of_call(call.client, call.number, slice.position())},
+      role);
 }
 
-SlicedFact& follow_write(Slice& slice, const Write& write, LinkRole role) {
+SlicedFact& follow_write(Slice& slice, const LoggedWrite& write, LinkRole role) {
   if (!write.request) return slice.add_state("wrote-before", write.step, {});
   return slice.add("applied", write.step, {write.member}, {add_sending(slice, write, role)});
 }
 
 SlicedFact& follow_revision(Slice& slice, std::int64_t revision, LinkRole role) {
-  const Write write = write_of_revision(slice, revision);
+  const LoggedWrite write = write_of_revision(slice, revision);
   if (!write.request) return follow_write(slice, write, role);
   const narration::Operand name = add_sending(slice, write, role);
   SlicedFact& out = slice.add("wrote", write.step, {write.member}, {name, {"revision", revision}});

@@ -10,6 +10,7 @@
 #include "trace/lease_names.h"
 #include "trace/request_text.h"
 #include "why/question/condition.h"
+#include "why/question/follow.h"
 #include "why/question/lock_wait.h"
 
 namespace orrery::explain {
@@ -65,13 +66,14 @@ OutcomeCheck survival_of(const sim::World& world, LeaseId id) {
   const std::uint32_t leader = sim::leader_number(world);
   const lease::Lease* lease =
       leader == 0 ? nullptr : world.member(leader).running().lessor.find(id);
-  if (lease == nullptr || !lease->expiry)
-    return {OutcomeCheck::Kind::Same, "the lease still exists"};
-  const Nanos end = world.now() + (*lease->expiry - world.clock_of(leader));
+  const std::optional<Nanos> end = lease == nullptr || !lease->expiry
+                                       ? std::nullopt
+                                       : time_of_reading(world, leader, *lease->expiry);
+  if (!end) return {OutcomeCheck::Kind::Same, "the lease still exists"};
   return {.kind = OutcomeCheck::Kind::Same,
           .clause = text("the lease still exists, and its TTL ends {} into the run",
-                         narration::time_text(end)),
-          .changes_at = end};
+                         narration::time_text(*end)),
+          .changes_at = *end};
 }
 
 // A replay may give the lease of this name another ID.

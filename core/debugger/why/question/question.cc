@@ -67,9 +67,16 @@ std::optional<WhyTopic> topic_ended_by(Slice& slice, std::size_t step) {
   }
   if (scene.is->lessor.leases().size() >= scene.was->lessor.leases().size()) return std::nullopt;
   const LeaseId lease = revoked_lease(write_of_step(slice, step));
-  const bool is_gone =
-      lease != LeaseId(0) && sim::find_furthest(scene.after)->lessor.find(lease) == nullptr;
-  return is_gone ? std::optional<WhyTopic>(LeaseTopic{lease}) : std::nullopt;
+  return lease != LeaseId(0) ? std::optional<WhyTopic>(LeaseTopic{lease}) : std::nullopt;
+}
+
+// The first member to revoke a lease counts as ahead of the others only once it has finished the entry.
+bool move_past_revocation(Slice& slice, LeaseId id, std::size_t length) {
+  constexpr std::size_t kMaxSteps = 50;
+  const std::size_t last = std::min(length, slice.position() + kMaxSteps);
+  while (has_lease(slice.world(), id) && slice.position() < last)
+    slice.move_to(slice.position() + 1);
+  return !has_lease(slice.world(), id);
 }
 
 // Explains a step by the messages and lanes that led to it.
@@ -132,7 +139,10 @@ Result<WhyQuestion> question_about_step(const sim::Timeline& timeline, const Ste
   if (const auto ended = topic.step == 0 ? std::nullopt : topic_ended_by(slice, topic.step)) {
     Slice about_thing = slice;
     about_thing.topic() = *ended;
-    if (auto question = answered(std::move(about_thing))) return question;
+    const auto* lease = get_if<LeaseTopic>(&*ended);
+    if (lease == nullptr || move_past_revocation(about_thing, lease->id, length)) {
+      if (auto question = answered(std::move(about_thing))) return question;
+    }
   }
   return answered(std::move(slice));
 }

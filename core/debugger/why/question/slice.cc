@@ -37,7 +37,10 @@ std::string subject_of_fact(const narration::Fact& fact) {
 bool is_repeat(const SlicedFact& one, const SlicedFact& other) {
   const narration::Fact& a = one.link.fact;
   const narration::Fact& b = other.link.fact;
-  return a.step == b.step && a.id == b.id && a.at == b.at && a.to == b.to;
+  // Two looks at a state that has not changed find the same fact.
+  const bool is_same_state = one.link.is_of_state && other.link.is_of_state && a.until == b.until &&
+                             a.operands == b.operands;
+  return (a.step == b.step || is_same_state) && a.id == b.id && a.at == b.at && a.to == b.to;
 }
 
 std::vector<trace::Blocker> of_kind(std::vector<trace::Blocker> all, trace::Blocker::Kind kind) {
@@ -266,9 +269,15 @@ SlicedFact& Slice::add_narrated(std::size_t step, LinkRole role) {
 // One command can cut or degrade many links, and its last step alone does not say so.
 void Slice::suspect_links(const std::vector<trace::Blocker>& links, std::size_t step) {
   std::vector<trace::Blocker> then = links;
+  std::size_t first = step;
+  while (first > 1 && holds_alternative<sim::Cut>(run().action_before(first - 1)) &&
+         !sim::begins_line(run(), first))
+    --first;
+  // The links that an earlier line has cut have a fact of their own.
   std::erase_if(then, [&](const trace::Blocker& one) {
     return one.kind == trace::Blocker::Kind::CutLink &&
-           !world_at(step).network().is_cut(one.at, one.to);
+           (!world_at(step).network().is_cut(one.at, one.to) ||
+            world_at(first - 1).network().is_cut(one.at, one.to));
   });
   if (then.empty()) return;
   add("links", step, {then.front().at, then.front().to},

@@ -64,7 +64,7 @@ LeaseId lease_lost_by(const sim::World& world, const client::Call* call) {
 
 // The write that gave the first key of a false compare its state.
 void follow_false_compare(Slice& slice, const FollowedRequest& followed) {
-  const Write applied = write_of_step(slice, followed.trace.deciding_step);
+  const LoggedWrite applied = write_of_step(slice, followed.trace.deciding_step);
   slice.add("checked", applied.step, {applied.member}, {{"check", followed.trace.cause}})
       .in_view("transaction")
       .decides();

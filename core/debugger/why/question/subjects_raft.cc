@@ -107,7 +107,9 @@ void ask_about_no_leader(Slice& slice) {
     const Nanos timeout = world.config().settings.raft.election_timeout();
     slice.expect(NoLeaderOutcome{}, Nanos(is_blocked ? kTimeoutsToElect * timeout.value() : 0));
   }
-  slice.conclude(slice.add_state("no-leader", slice.position(), {}));
+  slice.conclude(slice.add_state(
+      sim::leader_number(world) == 0 ? KindName("no-leader") : KindName("no-sound-leader"),
+      slice.position(), {}));
   follow_missing_leader(slice);
 }
 
@@ -134,10 +136,7 @@ void follow_abstention(Slice& slice, const PastElection& election, std::uint32_t
 }
 
 std::size_t last_fault(Slice& slice) {
-  return trace::last_action(slice.run(), slice.position(), [](const sim::Action& action) {
-    return narration::is_act_of_people(action) && !holds_alternative<sim::Submit>(action) &&
-           !holds_alternative<sim::Wait>(action);
-  });
+  return trace::last_action(slice.run(), slice.position(), is_fault_or_repair);
 }
 
 // A campaign against the leader, around the last fault or repair.
@@ -156,23 +155,6 @@ bool follow_failed_challenge(Slice& slice, const TermLeader& leader) {
     slice.add_state("pre-vote-harmless", last.step, {last.member}, {{"term", raft.term()}})
         .remarks();
   return true;
-}
-
-// What takes the leader's quorum away. A slow disk or link only delays it.
-trace::Obstacle lost_quorum(const sim::World& world, std::uint32_t leader) {
-  const auto voters = world.member(leader).running().raft.cluster().voters.ids();
-  std::vector<trace::Blocker> blockers;
-  std::size_t heard = 0;
-  for (const NodeId id : voters) {
-    const trace::Obstacle one = trace::member_obstacle(world, leader, id);
-    if (std::ranges::all_of(one.blockers, only_delays)) {
-      ++heard;
-    } else {
-      blockers.insert(blockers.end(), one.blockers.begin(), one.blockers.end());
-    }
-  }
-  if (heard >= raft::majority_of(voters.size())) return {};
-  return trace::obstacle_of(world, std::move(blockers));
 }
 
 // The faults of the leader that its followers do not notice.
@@ -199,7 +181,7 @@ void follow_stay(Slice& slice, const TermLeader& leader) {
   if (const auto failed = trace_failure(slice, move);
       lonely.empty() && failed && failed->request.first_step > leader.elected)
     return follow_other_failure(slice, *failed);
-  if (lonely.empty()) lonely = lost_quorum(world, no);
+  if (lonely.empty()) lonely = lasting_quorum_obstacle(world, no);
   if (!lonely.empty()) {
     slice.expect(LeaderStayedOutcome{no, leader.term});
     slice.add_state("quorum-unchecked", slice.position(), {no}).decides();
@@ -312,8 +294,11 @@ void ask_about_uncommitted(Slice& slice, std::uint32_t member, Index index) {
     follow_replication(slice, leader, {entry.term, index}, slice.position());
   }
   const std::size_t appended = follow_append(slice, entry, slice.position());
-  if (SlicedFact* loss = add_first_loss(slice, leader, 0, {appended, slice.position()}))
-    loss->decides();
+  const Slice::Stretch stretch{appended, slice.position()};
+  SlicedFact* loss = committer == 0 && follow_unheard_voters(slice, leader, stretch)
+                         ? nullptr
+                         : add_first_loss(slice, leader, 0, stretch);
+  if (loss != nullptr) loss->decides();
   const std::vector<trace::Blocker> blockers = trace::leader_obstacle(world, leader).blockers;
   follow_blockers(slice, blockers, slice.position());
   if (!blockers.empty() || committer != 0)

@@ -135,7 +135,8 @@ Result<void> ask_about(Slice& slice, const KeyTopic& topic) {
       KeyStateOutcome{.key = topic.key, .state = state, .member = topic.member, .is_absent = !kv},
       millis(100));
   // The result of the program that failed to renew its lease is the key's too.
-  const Write end = kv || topic.member != 0 ? Write() : write_of_absence(slice, *member, key);
+  const LoggedWrite end =
+      kv || topic.member != 0 ? LoggedWrite() : write_of_absence(slice, *member, key);
   if (end.is_internal && revoked_lease(end) != LeaseId(0))
     expect_result_of_renewer(slice, revoked_lease(end));
   return {};
@@ -156,7 +157,7 @@ Result<void> ask_about(Slice& slice, const LeaseTopic& topic) {
     if (!topic.renewer.empty()) expect_result_of_renewer(slice, id, topic.renewer);
     return {};
   }
-  const Write end = end_of_lease(slice, id);
+  const LoggedWrite end = end_of_lease(slice, id);
   if (end.step == 0)
     return fail(
         Errc::NotFound,

@@ -61,6 +61,7 @@ class WatchSubject {
     if (events.empty() && !key.empty()) {
       conclude_silence(
           text("Why has {} received no event of {}?", name_, narration::shown_key(key)));
+      if (!is_watched(key)) slice_.expect(NoOutcome{});
       slice_.add_state("no-change", slice_.position(), {}, {{"key", narration::shown_key(key)}})
           .decides();
       return;
@@ -101,6 +102,7 @@ class WatchSubject {
       slice_.add_state("prev-created", 0, {}, {{"key", narration::shown_key(event.kv.key)}})
           .decides();
     } else if (!watch_.request.prev_kv) {
+      slice_.expect(NoOutcome{});
       slice_.add_state("prev-unasked", 0, {}, {one_.operand()}).decides();
     } else {
       const std::uint32_t no =
@@ -122,9 +124,13 @@ class WatchSubject {
     const bool is_old = watch_.login.name.empty() && is_from_history(slice_, one_, events.front());
     const Event& event = is_old ? events.front() : events.back();
     if (event.kv.key != watch_.request.key) {
+      // The prefix /a also covers /ab, which the prefix /a/ does not.
+      const std::string_view prefix = watch_.request.key.view();
+      const bool is_in_folder =
+          prefix.ends_with('/') || event.kv.key.view().starts_with(text("{}/", prefix));
       slice_
           .add_state(
-              "event-inside", 0, {},
+              is_in_folder ? KindName("event-inside") : KindName("event-inside-name"), 0, {},
               {{"key", narration::shown_key(event.kv.key)},
                {"keys", narration::describe_range(watch_.request.key, watch_.request.range_end)}})
           .remarks();
@@ -183,7 +189,18 @@ class WatchSubject {
         {one_.operand(), {"change", change_text(event)}, {"revision", event.kv.mod_revision}});
     slice_.involve(event.kv.key);
     slice_.conclude(slice_.add(kind, step, places(), std::move(operands)));
+    if (!holds_alternative<WatchTopic>(slice_.topic())) ignore_faults_after(step);
     return step;
+  }
+
+  // Replays compare the watch's whole result, which a later fault changes without being a cause of this event.
+  void ignore_faults_after(std::size_t step) {
+    const std::size_t asked_at = slice_.position();
+    while (step < asked_at && !is_fault_or_repair(slice_.run().action_before(step + 1))) ++step;
+    if (step == asked_at) return;
+    slice_.move_to(step);
+    slice_.expect_result(one_.topic, name_);
+    slice_.move_to(asked_at);
   }
 
   void ask_about_end() {
@@ -305,6 +322,16 @@ class WatchSubject {
     ask(text("Why did {} not receive {}?", name_, change_text(*meant)));
     slice_.conclude(add_lack(*meant));
     follow_unwanted_event(slice_, one_, *meant);
+    // The watch's own request rules this event out, so whatever else a fault does to the watch is another question.
+    if (!is_watched(meant->kv.key) || meant->kv.mod_revision >= start ||
+        watch_.request.start_revision > 0) {
+      slice_.expect(NoOutcome{});
+    } else if (watch_.resumed == 0) {
+      ignore_faults_after(slice_.since(slice_.position(), [&](const sim::World& world) {
+        const client::Watch* then = find_watch(world, one_.topic.client, one_.topic.watch);
+        return then != nullptr && first_wanted_revision(*then) > 0;
+      }));
+    }
     return true;
   }
 
@@ -342,7 +369,7 @@ class WatchSubject {
   std::int64_t delay_of(const Event& event) {
     // No client waited for a change that is older than the start that it asked for.
     if (watch_.request.start_revision == 0 && is_from_history(slice_, one_, event)) return 0;
-    const Write write = write_of_revision(slice_, event.kv.mod_revision);
+    const LoggedWrite write = write_of_revision(slice_, event.kv.mod_revision);
     const std::size_t from = std::max(one_.created, write.sent != 0 ? write.sent : write.step);
     return slice_.time_between(from, step_of_receipt(slice_, one_, event)).value() +
            (write.is_internal ? seconds(2).value() : 0);
@@ -376,7 +403,7 @@ class WatchSubject {
 
   void ask_about_delay_of(const Event& event) {
     if (ask_about_late(event, millis(100))) return;
-    const Write write = write_of_revision(slice_, event.kv.mod_revision);
+    const LoggedWrite write = write_of_revision(slice_, event.kv.mod_revision);
     const RequestTopic call{write.client, write.call};
     const auto followed =
         write.sent > one_.created ? trace_topic(slice_, call, slice_.position()) : std::nullopt;

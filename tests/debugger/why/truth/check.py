@@ -90,10 +90,14 @@ def main() -> int:
     parser.add_argument("--first", type=int, default=1, help="the first seed")
     parser.add_argument("--runs", type=int, default=8, help="how many random runs")
     parser.add_argument("--no-staged", action="store_true", help="leave out the runs of staged_runs.txt")
+    parser.add_argument("--staged", type=int, metavar="N", help="play only N of them, which --first chooses")
     options = parser.parse_args()
+    chosen = [] if options.no_staged else list(staged_runs())
+    if options.staged is not None:
+        chosen = random.Random(options.first).sample(chosen, min(options.staged, len(chosen)))
     tally = Tally()
     with tempfile.TemporaryDirectory() as folder:
-        for staged in [] if options.no_staged else staged_runs():
+        for staged in chosen:
             console = Console(options.orrery, Path(folder), staged.function)
             check_staged(tally, console, staged)
             console.close()

@@ -53,7 +53,14 @@ class Fact:
 
     @property
     def voters(self) -> int:
-        return len(re.findall(r"n\d|[0-9a-f]{8,}", self.run.value(self.last_step, self.at, "voters")))
+        """One that has never started has an empty name."""
+        return len(re.findall(r'"[^"]*"', self.run.value(self.last_step, self.at, "voters")))
+
+    @property
+    def pace(self) -> int:
+        """Of the member's clock, in percent."""
+        changes = [step for step in self.run.steps(f"clock {self.at} ") if step <= self.step]
+        return int(self.run.actions[changes[-1]].split()[2]) if changes else 100
 
 
 def is_near(one: int, other: int) -> bool:
@@ -115,7 +122,8 @@ def has_ttl(fact: Fact) -> bool:
 
 
 def is_timer(fact: Fact) -> bool:
-    return fact["deadline"] == fact.time + fact["time"] == fact.until and bool(fact.run.ttls(fact.step, fact.at))
+    is_due = is_near(fact["deadline"], fact.time + fact["time"] * 100 // fact.pace)
+    return is_due and fact["deadline"] == fact.until and bool(fact.run.ttls(fact.step, fact.at))
 
 
 def makes_revision(fact: Fact) -> bool:
@@ -153,8 +161,11 @@ CHECKS: dict[str, Callable[[Fact], bool]] = {
     "wait-catch-up": lacks_entry,
     "wait-fsync": lambda f: f.run.detail(f.step, f.at, "lane raft") == "wal-sync",
     "handler-stopped": lambda f: f.before.is_up and not f.after.is_up,
-    "lost-cut": lambda f: f.run.is_cut(f.step, f.at, f.to),
-    "lost-down": lambda f: not f.run.member(f.step, f.to).is_up,
+    **dict.fromkeys(("lost-cut", "forwarded-cut"), lambda f: f.run.is_cut(f.step, f.at, f.to)),
+    **dict.fromkeys(("lost-down", "forwarded-down"), lambda f: not f.run.member(f.step, f.to).is_up),
+    "leader-of-wait": lambda f: f.after.lead == f.to,
+    **dict.fromkeys(("leader-crashed", "leader-paused"), lambda f: f.before.role == "leader" and f.at in f.action),
+    "voters-unheard": lambda f: f["voters"] == f.voters and 0 < f["heard"] <= f.voters // 2,
     # -- leases
     "lease-ran-out": lambda f: has_ttl(f) and f.action.startswith(f"run {f.at} lease"),
     "lease-early": has_ttl,
@@ -165,6 +176,7 @@ CHECKS: dict[str, Callable[[Fact], bool]] = {
     **dict.fromkeys(
         ("lease-expired", "lease-revoked"), lambda f: len(f.run.ttls(f.step, f.at)) < len(f.run.ttls(f.step - 1, f.at))
     ),
+    "own-clock": lambda f: f["percent"] == f.pace,
     # -- the store
     "wrote": makes_revision,
     "call-wrote": makes_revision,
@@ -175,7 +187,8 @@ CHECKS: dict[str, Callable[[Fact], bool]] = {
     **dict.fromkeys(("compacted", "auto-compacted", "history-starts", "compacting"), lambda f: f.compacted == f["revision"]),
     "history-whole": lambda f: f.compacted <= 0,
     **dict.fromkeys(("file-size", "file-grew", "defragmented"), lambda f: f.kib == f["kib"]),
-    "file-free": lambda f: f["free"] < f["kib"] == f.kib,
+    "file-free": lambda f: f["kib"] == f.kib == f["free"] + int(f.run.value(f.step, f.at, "db_size_in_use")) // 1024,
+    "file-freed": lambda f: f["free"] < f["kib"] == f.kib,
     "file-live": lambda f: f["count"] == len(re.findall(r'^".*" = ', f.run.of(f.step, f.at, "store"), re.MULTILINE)),
     # -- watches
     "watch-compacted": lambda f: f["needed"] < f["revision"] <= f.compacted,

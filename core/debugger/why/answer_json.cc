@@ -51,9 +51,10 @@ AnswerJson fact_json(const WhyLink& link) {
     return one.no == 0 ? "" : server::to_text(one);
   };
   AnswerJson operands = AnswerJson::object();
-  for (const narration::Operand& one : fact.operands)
+  for (const narration::Operand& one : fact.operands) {
     operands[std::string(one.name)] =
         one.type == narration::Operand::Type::Text ? AnswerJson(one.text) : AnswerJson(one.number);
+  }
   return {{"line", fact.id.line},
           {"kind", fact.id.kind},
           {"subject", fact.id.subject},

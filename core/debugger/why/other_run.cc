@@ -54,6 +54,22 @@ bool is_same_fact(const narration::Fact& one, const narration::Fact& other) {
          one.to == other.to && one.operands == other.operands;
 }
 
+// If the other run has the same fact, this takes it out of `unmatched`.
+StoryRow row_of_fact(const WhyLink& link, std::size_t fork, std::vector<WhyLink>& unmatched) {
+  StoryRow row{.here = event_of_fact(link), .link = link};
+  if (link.group == FactGroup::Fault && link.step > fork) return row;
+  const auto twin = std::ranges::find_if(
+      unmatched, [&](const WhyLink& one) { return is_same_fact(one.fact, link.fact); });
+  if (twin != unmatched.end()) {
+    row.there = event_of_fact(*twin);
+    unmatched.erase(twin);
+  } else if (std::max(link.step, link.fact.last_step) <= fork) {
+    row.there = row.here;
+  }
+  row.is_shared = row.there.has_value();
+  return row;
+}
+
 // The other run can be a little faster, but its fact must still follow the shared ones that led to it.
 void add_turn(sim::Timeline& timeline, const WhyLink& turn, std::size_t until,
               std::vector<StoryRow>& rows) {
@@ -94,9 +110,10 @@ void StoryBuilder::find_facts(const sim::World& world, const WhyAnswer& answer) 
       topic_in_replay(answer.question.topic, world, check_.result.work, timeline_.world());
   if (!topic) return;
   // A call or a watch has its own end. The state of anything else is compared at the time of the outcome.
-  if (request_in(*topic) == nullptr && watch_in(*topic) == nullptr)
+  if (request_in(*topic) == nullptr && watch_in(*topic) == nullptr) {
     static_cast<void>(timeline_.jump(position_by_time(timeline_, timeline_.position(),
                                                       answer.question.found.links.back().time)));
+  }
   if (auto question = question_about(timeline_, *topic))
     story_.other_facts = std::move(question->found.links);
   for (WhyLink& one : story_.other_facts)
@@ -129,17 +146,7 @@ Story StoryBuilder::story_for(sim::Timeline& timeline, const WhyAnswer& answer) 
         continue;
       }
     }
-    StoryRow& row = rows.emplace_back(StoryRow{.here = event_of_fact(link), .link = link});
-    const auto twin = std::ranges::find_if(
-        unmatched, [&](const WhyLink& one) { return is_same_fact(one.fact, link.fact); });
-    if (link.group == FactGroup::Fault && link.step > fork) continue;
-    if (twin != unmatched.end()) {
-      row.there = event_of_fact(*twin);
-      unmatched.erase(twin);
-    } else if (std::max(link.step, link.fact.last_step) <= fork) {
-      row.there = row.here;
-    }
-    row.is_shared = row.there.has_value();
+    rows.push_back(row_of_fact(link, fork, unmatched));
   }
   // The first thing that decided the other result, and that this run lacks.
   const auto turn = std::ranges::find_if(unmatched, [&](const WhyLink& one) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numeric>
 #include <set>
 
 #include "base/text.h"
@@ -17,9 +18,9 @@ using explain::WhyLink;
 
 // units: pixels at 100 %
 constexpr double kRunHeading = 46;
-constexpr double kLeastLane = 40;
+constexpr double kLeastLane = 32;
 constexpr double kLargestLane = 96;
-constexpr double kLaneNames = 46;
+constexpr double kLaneNames = 44;
 constexpr double kFactRadius = 9;
 constexpr double kFactLabel = 15;
 
@@ -28,6 +29,10 @@ struct DrawnFact {
   std::optional<std::size_t> index =
       {};  // into the answer's links; a detail or a fact of the other run has none
 };
+
+double radius_of(const DrawnFact& one) {
+  return one.index ? kFactRadius : 4;
+}
 
 struct DrawnRun {
   std::string title;
@@ -60,6 +65,20 @@ std::optional<std::pair<server::Address, server::Address>> message_of_fact(const
 Nanos time_of_fact(const WhyLink& link) {
   return link.fact.id.kind.empty() ? link.time : link.fact.time;
 }
+
+bool is_timer(const WhyLink& link) {
+  return link.group != FactGroup::Fault && link.group != FactGroup::Stuck &&
+         link.fact.until != Nanos(0);
+}
+
+// A place on the time axis. One step can have several facts on one lane, which get a turn each.
+struct FactMoment {
+  Nanos time;
+  std::size_t step = 0;
+  std::size_t turn = 0;
+
+  friend auto operator<=>(const FactMoment&, const FactMoment&) = default;
+};
 
 void add_drawn_fact(DrawnRun& run, const WhyLink& link, std::optional<std::size_t> index) {
   const auto is_it = [&](const DrawnFact& one) {
@@ -95,11 +114,17 @@ std::vector<DrawnRun> runs_to_draw(const WhyModel& model) {
 // Gives the moments of both runs their places. Each keeps a distance from the next, and idle time is folded.
 class FactAxis {
  public:
-  FactAxis(const std::vector<DrawnRun>& runs, double left, double right) : right_(right) {
+  FactAxis(const std::vector<DrawnRun>& runs, const Canvas& canvas, double left, double right)
+      : right_(right) {
+    // Until they are spread out, the places hold the widths of their marks.
     Nanos last;
     for (const DrawnRun& run : runs) {
+      std::map<std::pair<std::size_t, server::Address>, std::size_t> turns;
       for (const DrawnFact& one : run.facts) {
-        places_[{time_of_fact(*one.link), one.link->step}];
+        const std::size_t turn = turns[{one.link->step, place_of_fact(*one.link)}]++;
+        moments_[one.link] = {time_of_fact(*one.link), one.link->step, turn};
+        double& width = places_[moments_[one.link]];
+        width = std::max(width, canvas.px((2 * radius_of(one)) + 2));
         last = std::max(last, time_of_fact(*one.link));
       }
     }
@@ -109,19 +134,10 @@ class FactAxis {
         if (until != Nanos(0) && until <= last && !has(until)) places_[{until, 0}];
       }
     }
-    // A gap's width grows with the root of its time.
-    const double span = std::max(1.0, static_cast<double>(last - places_.begin()->first.first));
-    double sum = 0;
-    Nanos before = places_.begin()->first.first;
-    for (auto& [moment, place] : places_) {
-      place = sum + (4 * std::sqrt(static_cast<double>(moment.first - before) / span));
-      sum = place + 0.55;
-      before = moment.first;
-    }
-    for (auto& [moment, place] : places_) place = left + ((right - left) * place / sum);
+    spread(left);
   }
 
-  double x_of(const WhyLink& link) const { return places_.at({time_of_fact(link), link.step}); }
+  double x_of(const WhyLink& link) const { return places_.at(moments_.at(&link)); }
 
   // A time after the last fact is at the right edge.
   double x_of(Nanos time) const {
@@ -132,12 +148,37 @@ class FactAxis {
   const auto& places() const { return places_; }
 
  private:
-  bool has(Nanos time) const {
-    const auto found = places_.lower_bound({time, 0});
-    return found != places_.end() && found->first.first == time;
+  // The marks get their widths first. The gaps share the rest, each by the root of its time.
+  void spread(double left) {
+    const double span = std::max(
+        1.0, static_cast<double>(places_.rbegin()->first.time - places_.begin()->first.time));
+    std::vector<double> gaps;
+    double marks = 0;
+    Nanos before = places_.begin()->first.time;
+    for (const auto& [moment, width] : places_) {
+      gaps.push_back(
+          gaps.empty() ? 0 : 0.08 + std::sqrt(static_cast<double>(moment.time - before) / span));
+      marks += width;
+      before = moment.time;
+    }
+    const double squeeze = std::min(1.0, 0.8 * (right_ - left) / marks);
+    const double scale =
+        (right_ - left - (squeeze * marks)) / (0.08 + std::reduce(gaps.begin(), gaps.end()));
+    for (auto gap = gaps.begin(); auto& [moment, place] : places_) {
+      const double width = squeeze * place;
+      left += scale * *gap++;
+      place = left + (width / 2);
+      left += width;
+    }
   }
 
-  std::map<std::pair<Nanos, std::size_t>, double> places_;  // by time and step
+  bool has(Nanos time) const {
+    const auto found = places_.lower_bound({time, 0});
+    return found != places_.end() && found->first.time == time;
+  }
+
+  std::map<const WhyLink*, FactMoment> moments_;  // not state
+  std::map<FactMoment, double> places_;
   double right_;
 };
 
@@ -156,8 +197,9 @@ class RunPainter {
     });
     draw_heading(run);
     for (const DrawnFact& one : run.facts) draw_band(*one.link);
+    for (const DrawnFact& one : run.facts) draw_timer(*one.link, run);
     draw_lanes();
-    for (const DrawnFact& one : run.facts) draw_duration(*one.link);
+    for (const DrawnFact& one : run.facts) draw_wait(*one.link);
     for (const DrawnFact& one : run.facts) draw_message(*one.link);
     for (const DrawnFact& one : run.facts) draw_mark(one);
     std::vector<DrawnFact> by_weight = run.facts;
@@ -193,13 +235,12 @@ class RunPainter {
       picture_.text(from_x(line, line.left() + width + px(10)), with_quotes(run.result->sentence),
                     run.result->is_bad ? Color::Bad : Color::Good, Face::Label);
     }
-    const bool is_fine =
-        axis_.places().rbegin()->first.first - axis_.places().begin()->first.first <
-        seconds(1).value();
+    const bool is_fine = axis_.places().rbegin()->first.time - axis_.places().begin()->first.time <
+                         seconds(1).value();
     double free_from = area_.left();
     std::string last;
     for (const auto& [moment, x] : axis_.places()) {
-      const std::int64_t millis = moment.first.value() / 1'000'000;
+      const std::int64_t millis = moment.time.value() / 1'000'000;
       std::string label = is_fine ? text("{}.{:03} s", millis / 1'000, millis % 1'000)
                                   : text("{}.{} s", millis / 1'000, millis % 1'000 / 100);
       const double half = (canvas_.text_width(label, Face::Small) / 2) + 2;
@@ -207,6 +248,7 @@ class RunPainter {
       picture_.text(Rect(x - half, line.bottom() + px(4), 2 * half, px(14)), label, Color::Muted,
                     Face::Small, Align::Centre);
       picture_.line({x, area_.top() + px(kRunHeading)}, {x, area_.bottom()}, Color::Faint);
+      taken_.emplace_back(x - half, line.bottom() + px(4), 2 * half, px(14));
       free_from = x + half + px(6);
       last = std::move(label);
     }
@@ -233,13 +275,31 @@ class RunPainter {
       picture_.line(band.top_right(), band.bottom_right(), Color::Bad);
   }
 
-  // A wait is a bar, and a timer a wedge that runs down.
-  void draw_duration(const WhyLink& link) {
-    if (link.group == FactGroup::Fault || link.fact.until == Nanos(0)) return;
+  // A timer is a wedge that runs down, until the next one restarts it.
+  void draw_timer(const WhyLink& link, const DrawnRun& run) {
+    if (!is_timer(link)) return;
+    const Point start = point_of(link);
+    const double deadline = axis_.x_of(link.fact.until);
+    double end = deadline;
+    for (const DrawnFact& one : run.facts) {
+      const Point other = point_of(*one.link);
+      if (is_timer(*one.link) && other.y() == start.y() && other.x() > start.x())
+        end = std::min(end, other.x());
+    }
+    const double slat = px(4);
+    for (int i = 0; start.x() + (i * slat) < end; ++i) {
+      const double x = start.x() + (i * slat);
+      const double height = 0.45 * lane_ * (deadline - x) / (deadline - start.x());
+      picture_.box(Rect(x, start.y() - height, std::min(slat + 1, end - x), height),
+                   Color::SelectedTint);
+      picture_.box(Rect(x, start.y() - height, std::min(slat, end - x) / 2, 1), Color::Accent);
+    }
+  }
+
+  void draw_wait(const WhyLink& link) {
+    if (link.group != FactGroup::Stuck || link.fact.until == Nanos(0)) return;
     const Point start = point_of(link);
     const Point end(std::max(start.x(), axis_.x_of(link.fact.until)), start.y());
-    if (link.group != FactGroup::Stuck)
-      return picture_.line(start - Point(0, lane_ / 3), end, Color::Accent, 1.2, true);
     picture_.line(start, end, Color::Bad, px(4));
     if (!link.fact.is_ongoing)
       picture_.line(end - Point(0, px(6)), end + Point(0, px(6)), Color::Bad, 2);
@@ -255,6 +315,8 @@ class RunPainter {
     const double gap = is_lost ? lane_ / 3 : px(kFactRadius + 1);
     const Point tip(x, y_of(message->second) - (way * gap));
     picture_.line({x, from}, tip, color_of_fact(link), 1.4, is_lost);
+    arrows_.emplace_back(x - px(2), std::min(from, tip.y()), px(4), std::abs(tip.y() - from));
+    if (is_lost) taken_.push_back(Rect::around(tip, px(5)));
     if (is_lost) return picture_.icon(Icon::Cross, tip, px(13), Color::Bad, 2);
     for (const double side : {-1.0, 1.0})
       picture_.line(tip, tip + Point(side * px(4), -way * px(7)), color_of_fact(link), 1.4);
@@ -262,7 +324,7 @@ class RunPainter {
 
   void draw_mark(const DrawnFact& one) {
     const Point centre = point_of(*one.link);
-    const Rect area = Rect::around(centre, px(one.index ? kFactRadius : 4));
+    const Rect area = Rect::around(centre, px(radius_of(one)));
     taken_.push_back(area);
     if (!one.index) {
       picture_.circle(centre, px(4), color_of_fact(*one.link));
@@ -286,26 +348,39 @@ class RunPainter {
                    : link.label;
   }
 
-  // It takes the first free corner of its mark. Without one, the mark's tooltip has to do.
+  // The free corner of a mark that the fewest arrows cross. At an edge of the picture, the label moves inward.
+  std::optional<Rect> room_for_label(Point centre, double width) const {
+    const double least = area_.left() + px(kLaneNames - 12);
+    std::optional<Rect> out;
+    std::ptrdiff_t fewest = PTRDIFF_MAX;
+    for (const double left :
+         {centre.x() + px(5), centre.x() - px(5) - width, centre.x() - (width / 2)}) {
+      for (const double top :
+           {centre.y() - px(kFactRadius + kFactLabel), centre.y() + px(kFactRadius)}) {
+        const Rect at(std::max(least, std::min(left, area_.right() - width)), top, width,
+                      px(kFactLabel));
+        const auto is_hit = [&](const Rect& other) { return other.intersects(at); };
+        if (at.right() > area_.right() + 1 || at.bottom() > area_.bottom() + px(8) ||
+            std::ranges::any_of(taken_, is_hit))
+          continue;
+        const std::ptrdiff_t crossings = std::ranges::count_if(arrows_, is_hit);
+        if (crossings < fewest) out = at;
+        fewest = std::min(fewest, crossings);
+      }
+    }
+    return out;
+  }
+
+  // Without room for it, the mark's tooltip has to do.
   void draw_label(const WhyLink& link) {
     const std::string label = label_of_fact(link);
     const Face face =
         link.weight == explain::FactWeight::InOpening ? Face::DenseStrong : Face::Dense;
-    const double width = canvas_.text_width(label, face) + 2;
-    const Point centre = point_of(link);
-    const double above = centre.y() - px(kFactRadius + kFactLabel);
-    const double below = centre.y() + px(kFactRadius);
-    const Rect room(area_.left() + px(kLaneNames - 12), area_.top() + px(kRunHeading - 6),
-                    area_.width() - px(kLaneNames - 12), area_.height() - px(kRunHeading - 12));
-    for (const double left : {centre.x() + px(5), centre.x() - px(5) - width}) {
-      for (const double top : {above, below}) {
-        const Rect at(left, top, width, px(kFactLabel));
-        const auto is_hit = [&](const Rect& other) { return other.intersects(at); };
-        if (label.empty() || !room.contains(at) || std::ranges::any_of(taken_, is_hit)) continue;
-        taken_.push_back(at.adjusted(-px(4), 0, px(4), 0));
-        return picture_.text(at, label, color_of_fact(link), face);
-      }
-    }
+    const std::optional<Rect> at =
+        room_for_label(point_of(link), canvas_.text_width(label, face) + 2);
+    if (label.empty() || !at) return;
+    taken_.push_back(at->adjusted(-px(4), 0, px(4), 0));
+    picture_.text(*at, label, color_of_fact(link), face);
   }
 
   Picture& picture_;       // not state
@@ -316,6 +391,7 @@ class RunPainter {
   double lane_ = 0;
   std::vector<server::Address> parties_;
   std::vector<Rect> taken_;  // by marks and labels
+  std::vector<Rect> arrows_;
 };
 
 double lanes_in(const std::vector<DrawnRun>& runs) {
@@ -336,7 +412,8 @@ double answer_picture_height(const WhyModel& model) {
 void draw_answer_picture(Picture& picture, const Canvas& canvas, const WhyModel& model,
                          const Rect& area) {
   const std::vector<DrawnRun> runs = runs_to_draw(model);
-  const FactAxis axis(runs, area.left() + canvas.px(kLaneNames), area.right());
+  const FactAxis axis(runs, canvas, area.left() + canvas.px(kLaneNames - kFactRadius),
+                      area.right());
   const double headings = static_cast<double>(runs.size()) * canvas.px(kRunHeading);
   const double lane =
       std::min(canvas.px(kLargestLane), (area.height() - headings) / lanes_in(runs));

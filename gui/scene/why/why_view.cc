@@ -16,8 +16,11 @@ namespace {
 // units: pixels at 100 %
 constexpr double kWhyHeader = 40;
 constexpr double kWhyFooter = 44;
-constexpr double kWhyColumn = 560;  // beside the picture
-constexpr double kLeastPictureWidth = 380;
+// The text beside the picture. Both fit the panel that a window of 1366 pixels leaves between Scenario and Cluster.
+constexpr double kLeastWhyColumn = 320;
+constexpr double kLargestWhyColumn = 560;
+constexpr double kLeastPictureWidth = 400;
+constexpr double kWhyColumnPart = 0.43;
 
 // The most detail with which the last link and the remedies that help are still in sight.
 LinkDetail fitting_detail(const WhyModel& model, const Scene& scene, const Canvas& canvas,
@@ -160,16 +163,18 @@ Picture draw_why(const Scene& scene) {
   const Canvas whole(scene);
   const double needed = scene.why == nullptr ? 0 : whole.px(answer_picture_height(*scene.why));
   const bool is_beside = needed > 0 && needed <= whole.height() &&
-                         whole.width() >= whole.px(kWhyColumn + kLeastPictureWidth);
+                         whole.width() >= whole.px(kLeastWhyColumn + kLeastPictureWidth);
   if (!is_beside) return draw_why_column(scene, needed);
+  const double column = std::clamp(std::floor(whole.width() * kWhyColumnPart),
+                                   whole.px(kLeastWhyColumn), whole.px(kLargestWhyColumn));
   Scene narrow = scene;
-  narrow.viewport_size.set_width(whole.px(kWhyColumn));
+  narrow.viewport_size.set_width(column);
   Picture out = draw_why_column(narrow, 0);
   out.size = scene.viewport_size;
-  out.box(Rect(whole.px(kWhyColumn), 0, 1, whole.height()), Color::Line);
+  out.box(Rect(column, 0, 1, whole.height()), Color::Line);
   const Rect area = Rect(Point(), out.size)
-                        .adjusted(whole.px(kWhyColumn + kWhyMargin), whole.px(4),
-                                  -whole.px(kWhyMargin), -whole.px(8));
+                        .adjusted(column + whole.px(kWhyMargin), whole.px(4), -whole.px(kWhyMargin),
+                                  -whole.px(8));
   draw_answer_picture(out, whole, *scene.why, area);
   return out;
 }

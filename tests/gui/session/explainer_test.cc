@@ -380,7 +380,7 @@ TEST_F(WhyInTheWindow, TheStoryHasARowForEachEventAndLeadsIntoBothRuns) {
 TEST_F(WhyInTheWindow, BothRunsHaveAColumnInTheLargeViewAndTheOtherHasItsOwnTime) {
   time_out_a_put();
   ask();
-  const scene::Picture picture = draw("why", {800, 550});
+  const scene::Picture picture = draw("why", {1300, 700});
   const auto place_of = [&](std::string_view words) {
     const auto found = std::ranges::find_if(
         picture.shapes, [&](const scene::Shape& one) { return one.text.starts_with(words); });
@@ -389,7 +389,20 @@ TEST_F(WhyInTheWindow, BothRunsHaveAColumnInTheLargeViewAndTheOtherHasItsOwnTime
   };
 
   EXPECT_EQ(place_of("At ").top(), place_of("The put fails").top());
-  EXPECT_GT(place_of("At ").left(), 400);
+  EXPECT_GT(place_of("At ").left(), 280);
+}
+
+// The size is that of the panel in a window of 1366x768.
+TEST_F(WhyInTheWindow, ALaptopShowsThePictureAndNoFactCoversAnother) {
+  time_out_a_put();
+  ask();
+  std::vector<scene::Rect> marks;
+  for (const scene::Item& item : draw("why", {752, 525}).items) {
+    if (!item.name.contains("in the picture")) continue;
+    for (const scene::Rect& other : marks) EXPECT_FALSE(other.intersects(item.area)) << item.name;
+    marks.push_back(item.area);
+  }
+  EXPECT_GE(marks.size(), 4U);
 }
 
 TEST_F(WhyInTheWindow, AWidePanelDrawsTheFactsOfBothRunsAndAFactLeadsToItsStep) {

@@ -63,18 +63,26 @@ struct CallWait {
   std::int64_t length = 0;  // units: nanoseconds
 };
 
+// The steps in which the request got further, and the step `last`, with their times.
+std::map<std::size_t, Nanos> moments_of(const TracedRequest& request, std::size_t last,
+                                        Nanos time) {
+  std::map<std::size_t, Nanos> out{{last, time}};
+  for (const trace::RpcAttempt& attempt : request.attempts) {
+    out.emplace(attempt.step, attempt.when);
+    for (const trace::Milestone& one : attempt.milestones) out.emplace(one.step, one.when);
+  }
+  out.erase(out.upper_bound(last), out.end());
+  return out;
+}
+
 // In order, up to the request's end or the slice's position.
 std::vector<CallWait> waits_of(Slice& slice, const TracedRequest& request) {
   const bool has_ended = request.has_ended(slice.position());
   const std::size_t last = has_ended ? request.last_step : slice.position();
-  std::map<std::size_t, Nanos> moments{{last, slice.world_at(last).now()}};
-  for (const trace::RpcAttempt& attempt : request.attempts) {
-    moments.emplace(attempt.step, attempt.when);
-    for (const trace::Milestone& one : attempt.milestones) moments.emplace(one.step, one.when);
-  }
+  const std::map<std::size_t, Nanos> moments =
+      moments_of(request, last, slice.world_at(last).now());
   std::vector<CallWait> out;
   for (const auto& [step, when] : moments) {
-    if (step > last) break;
     const trace::RpcAttempt* attempt = request.attempt_at(step);
     if (attempt == nullptr) continue;
     const AttemptProgress progress = attempt->progress_at(step);
@@ -153,9 +161,10 @@ SlicedFact& add_handler_wait(Slice& slice, const TracedRequest& request, const C
       return slice.add_wait("wait-peer", wait.stretch, {no}, {call});
     const auto* move =
         trace::message_in<rpc::MoveLeaderRequest, rpc::MaintenanceRequest>(handler.request);
-    if (move != nullptr && phase == server::CallPhase::WaitLeader)
+    if (move != nullptr && phase == server::CallPhase::WaitLeader) {
       return slice.add_wait("wait-transfer", wait.stretch, {no},
                             {call, {"target", trace::member_name(slice.world(), move->target_id)}});
+    }
     add_lane_wait(slice, no, {.kind = server::LaneKind::Handler, .no = number},
                   wait.stretch.position, SlicedFact::Part::Remark);
   }
@@ -177,9 +186,10 @@ SlicedFact& add_call_wait(Slice& slice, const TracedRequest& request, CallWait w
   const server::VolatileState* memory =
       sim::find_running(slice.world_at(stretch.position), member.no);
   const Index applied = memory == nullptr ? Index(0) : memory->applied;
-  if (!attempt.aside.empty())
+  if (!attempt.aside.empty()) {
     return slice.add_wait("wait-login", stretch, {client, member},
                           {call, {"aside", attempt.aside}});
+  }
   switch (wait.progress) {
     case AttemptProgress::InFlight:
       // A student's program reports no progress.
@@ -195,16 +205,18 @@ SlicedFact& add_call_wait(Slice& slice, const TracedRequest& request, CallWait w
       return slice.add_wait("wait-read-index", stretch, {member}, {call});
     case AttemptProgress::Applying:
       if (const Index entry = request.entry_at(stretch.position);
-          memory != nullptr && applied < entry)
+          memory != nullptr && applied < entry) {
         return slice.add_wait("wait-apply", stretch, {member},
                               {call, {"entry", entry}, {"applied", applied}});
+      }
       break;
     case AttemptProgress::CatchingUp:
       if (const std::int64_t entry =
               attempt.find(TraceStage::ReadIndexKnown, stretch.position)->number;
-          memory != nullptr && std::cmp_less(applied.value(), entry))
+          memory != nullptr && std::cmp_less(applied.value(), entry)) {
         return slice.add_wait("wait-catch-up", stretch, {member},
                               {call, {"entry", entry}, {"applied", applied}});
+      }
       break;
     case AttemptProgress::Responded:
       return slice.add_wait("wait-response", stretch, {member, client}, {call});
@@ -383,6 +395,27 @@ SlicedFact* add_decision(Slice& slice, std::size_t step, std::uint32_t client,
   return nullptr;
 }
 
+// `count` includes this decision. `fact` may be null.
+void weigh_decision(SlicedFact* fact, client::ClientDecision::Kind kind, std::size_t count) {
+  using Kind = client::ClientDecision::Kind;
+  constexpr std::size_t kMaxMovesInRows = 3;
+  if (fact == nullptr || kind == Kind::ClosedConnection) return;
+  if (kind == Kind::Moved && count <= kMaxMovesInRows) {
+    fact->link.weight = FactWeight::Deciding;
+  } else {
+    fact->as(kind == Kind::GaveUpLease ? SlicedFact::Part::Remark : SlicedFact::Part::Detail);
+  }
+}
+
+void add_setback(Slice& slice, std::size_t step, std::uint32_t client,
+                 const client::Setback& setback, bool is_first) {
+  SlicedFact& fact = slice.add(
+      "setback", step, {server::client_address(client), server::member_address(setback.member)},
+      {{"setback", client::to_text(setback)}});
+  if (!is_first) fact.as(SlicedFact::Part::Detail);
+  if (setback.kind == client::Setback::Kind::PingTimedOut) fact.remarks();
+}
+
 }  // namespace
 
 std::optional<FollowedRequest> trace_topic(Slice& slice, const RequestTopic& topic,
@@ -503,22 +536,9 @@ void follow_decisions(Slice& slice, std::uint32_t client,
       const client::Client* then = sim::find_client(world, client);
       return then != nullptr && then->decisions().size() > i;
     });
-    SlicedFact* decision = is_new ? add_decision(slice, step, client, one) : nullptr;
-    const bool is_move = one.kind == client::ClientDecision::Kind::Moved && made.size() <= 3;
-    if (decision != nullptr && is_move) decision->link.weight = FactWeight::Deciding;
-    if (decision != nullptr && !is_move &&
-        one.kind != client::ClientDecision::Kind::ClosedConnection)
-      decision->as(SlicedFact::Part::Detail);
-    if (decision != nullptr && one.kind == client::ClientDecision::Kind::GaveUpLease)
-      decision->remarks();
+    if (is_new) weigh_decision(add_decision(slice, step, client, one), one.kind, made.size());
     if (!has_new_reason || one.reason.member == 0) continue;
-    SlicedFact& setback =
-        slice
-            .add("setback", step,
-                 {server::client_address(client), server::member_address(one.reason.member)},
-                 {{"setback", client::to_text(one.reason)}})
-            .as(setbacks.empty() ? SlicedFact::Part::Row : SlicedFact::Part::Detail);
-    if (one.reason.kind == client::Setback::Kind::PingTimedOut) setback.remarks();
+    add_setback(slice, step, client, one.reason, setbacks.empty());
     setbacks.push_back(one.reason);
     slice.suspect(trace::process_obstacle(slice.world_at(step), one.reason.member).blockers, step);
   }

@@ -91,9 +91,10 @@ SlicedFact* add_step_down(Slice& slice, std::size_t step) {
   const sim::Action action = slice.run().action_before(step);
   const narration::StepScene scene(slice.world_at(step - 1), action, slice.world_at(step));
   if (!scene.runs() || !scene.was->raft.is_leader() || scene.is->raft.is_leader()) return nullptr;
-  if (scene.on_lane(server::LaneKind::Node) && scene.is->raft.term() == scene.was->raft.term())
+  if (scene.on_lane(server::LaneKind::Node) && scene.is->raft.term() == scene.was->raft.term()) {
     return &slice.add("lost-quorum", step, {scene.member})
                 .cites(slice.condition_at(step, {"on_check_quorum"}));
+  }
   if (scene.raft_message == nullptr) return nullptr;
   return &slice
               .add("deposed", step, {scene.member, scene.message->from.no},
@@ -386,9 +387,10 @@ bool follow_leader_loss(Slice& slice, const TermLeader& old, std::uint32_t membe
     follow_lost_quorum(slice, old.member, end);
     return false;
   }
-  if (member != old.member)
+  if (member != old.member) {
     follow_silence(slice, old, member,
                    lost == 0 ? Slice::Stretch{0, until} : Slice::Stretch{0, lost - 1, lost});
+  }
   return false;
 }
 

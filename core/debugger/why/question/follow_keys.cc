@@ -36,25 +36,28 @@ void follow_presence(Slice& slice, const mvccpb::KeyValue& kv) {
     return erase != nullptr && erase->range_end.empty() && erase->key != kv.key &&
            kv.key.view().starts_with(erase->key.view());
   });
-  if (near)
+  if (near) {
     slice.add_state("deletes-single-key", 0, {}, {add_sending(slice, near), key_operand(kv.key)})
         .decides();
+  }
   follow_revision(slice, kv.mod_revision).decides();
   if (!near) slice.add_state("key-unleased", slice.position(), {}, {key_operand(kv.key)}).remarks();
 }
 
 void follow_value(Slice& slice, const server::VolatileState& memory, const mvccpb::KeyValue& kv) {
   follow_revision(slice, kv.mod_revision).decides();
-  if (const std::int64_t compacted = memory.store.compact_revision(); kv.mod_revision < compacted)
+  if (const std::int64_t compacted = memory.store.compact_revision(); kv.mod_revision < compacted) {
     slice
         .add_state("key-outlives-compaction", 0, {}, {key_operand(kv.key), {"revision", compacted}})
         .remarks();
+  }
   const auto before = kv.version > 1 ? key_on(memory, kv.key, kv.mod_revision - 1) : std::nullopt;
-  if (before && before->lease != LeaseId(0) && before->lease != kv.lease)
+  if (before && before->lease != LeaseId(0) && before->lease != kv.lease) {
     slice
         .add_state("key-left-lease", 0, {},
                    {key_operand(kv.key), {"lease", lease_name(slice, before->lease)}})
         .remarks();
+  }
   // A lease that has outlived its TTL is the likely surprise.
   if (Slice scratch = slice; kv.lease != LeaseId(0) && has_lease(slice.world(), kv.lease) &&
                              follow_living_lease(scratch, kv.lease))
@@ -95,11 +98,12 @@ void follow_unwritten_key(Slice& slice, std::uint32_t member, const Blob& key) {
   std::uint64_t longer = 0;
   for (const auto& [name, index] : store.index().keys())
     longer += index.find(store.current_revision()) && name.view().starts_with(key.view()) ? 1U : 0U;
-  if (longer != 0)
+  if (longer != 0) {
     slice
         .add_state("key-is-prefix", slice.position(), {member},
                    {key_operand(key), {"count", longer}})
         .remarks();
+  }
 }
 
 void follow_absence(Slice& slice, std::uint32_t member, const Blob& key) {
@@ -158,9 +162,10 @@ Blob follow_range(Slice& slice, const rpc::RangeRequest& get, const trace::Miles
 }  // namespace
 
 void add_recovery(Slice& slice) {
-  if (const std::optional<sim::Recovery>& recovery = slice.world().recovery())
+  if (const std::optional<sim::Recovery>& recovery = slice.world().recovery()) {
     slice.add_state("rebuilt", slice.position_at(recovery->time), {}, {{"time", recovery->time}})
         .decides();
+  }
 }
 
 // A compaction also removes the tombstone, and then only the history of the run shows when the key went.

@@ -170,16 +170,10 @@ Nanos awaited_since(const sim::World& world, LeaseId id, Nanos started) {
   return started;
 }
 
-// The first renewal that was sent in the stretch, or was unanswered at its start.
-void follow_awaited_renewal(Slice& slice, LeaseId id, const LeaseTimer& timer,
-                            std::size_t expired) {
-  const Nanos started =
-      awaited_since(slice.world_at(expired), id, slice.world_at(timer.started).now());
-  if (follow_idle_renewer(slice, id,
-                          {std::min(timer.started, slice.position_at(started)), expired}))
-    return;
+// The first renewal that was sent after `started`, or was unanswered then.
+FoundCall renewal_after(const sim::World& world, LeaseId id, Nanos started) {
   FoundCall next;
-  for (const auto& [no, owner] : slice.world_at(expired).clients()) {
+  for (const auto& [no, owner] : world.clients()) {
     for (const auto& [number, call] : owner->calls()) {
       if (!renews(call, id) || (call.returned && *call.returned <= started)) continue;
       const bool has_started_it = call.invoked <= started && call.answer && !call.answer->error;
@@ -187,7 +181,17 @@ void follow_awaited_renewal(Slice& slice, LeaseId id, const LeaseTimer& timer,
         next = {no, number, &call};
     }
   }
+  return next;
+}
 
+void follow_awaited_renewal(Slice& slice, LeaseId id, const LeaseTimer& timer,
+                            std::size_t expired) {
+  const Nanos started =
+      awaited_since(slice.world_at(expired), id, slice.world_at(timer.started).now());
+  if (follow_idle_renewer(slice, id,
+                          {std::min(timer.started, slice.position_at(started)), expired}))
+    return;
+  const FoundCall next = renewal_after(slice.world_at(expired), id, started);
   const auto followed =
       next ? trace_topic(slice, RequestTopic{next.client, next.number}, expired) : std::nullopt;
   if (!next) slice.add_state("no-renewal", 0, {}, {{"lease", lease_name(slice, id)}}).decides();

@@ -405,9 +405,10 @@ void follow_allowance(Slice& slice, const FollowedRequest& followed) {
     const auto absent = std::ranges::find_if(txn->compare, [&](const rpc::Compare& one) {
       return one.range_end.empty() && !key_on(memory, one.key, revision);
     });
-    if (absent != txn->compare.end())
+    if (absent != txn->compare.end()) {
       slice.add_state("compared-absent", 0, {}, {{"key", narration::shown_key(absent->key)}})
           .decides();
+    }
   }
   if (memory.alarms.any(rpc::AlarmType::NoSpace))
     slice.add("alarm-allows", checked->step, {checked->member}).decides();

@@ -208,10 +208,11 @@ std::vector<trace::Blocker> blockers_of_watch(Slice& slice, const FollowedWatch&
     return {{.kind = trace::Blocker::Kind::UnreadWatch, .at = one.client().at}};
   // A synced watcher needs no history, which saves replaying the whole life of the watch.
   if (const watch::Watcher* watcher = watcher_of(slice.world(), one);
-      watcher != nullptr && watcher->place == watch::Place::Synced)
+      watcher != nullptr && watcher->place == watch::Place::Synced) {
     return trace::describe_synced_watcher(slice.world(), one.watch.via, one.topic.client,
                                           watcher->start_revision)
         .blockers;
+  }
   const auto followed = trace_topic(slice, one.topic, slice.position());
   return followed ? followed->trace.blockers : std::vector<trace::Blocker>();
 }
@@ -319,11 +320,12 @@ void follow_event(Slice& slice, const FollowedWatch& one, const mvccpb::Event& e
     follow_lease(slice, lease);
   follow_watch_permission(slice, one, event);
   add_batch(slice, one);
-  if (is_from_history(slice, one, event))
+  if (is_from_history(slice, one, event)) {
     slice
         .add_state("event-from-history", 0, {},
                    {one.operand(), {"start", first_wanted_revision(one.watch)}})
         .remarks();
+  }
   const server::VolatileState* memory = sim::find_furthest(slice.world());
   const auto before = memory == nullptr || revision <= 2
                           ? std::nullopt

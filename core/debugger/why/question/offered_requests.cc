@@ -74,29 +74,35 @@ void note_answer_of_call(MadeCall& out, const sim::World& world, const client::C
   }
 }
 
+MadeCall simulated_call(const RequestTopic& topic, const client::Call& call,
+                        const client::Program* program, Nanos now) {
+  return {.topic = topic,
+          .request = &call.request,
+          .end = call.answer ? CallEnd::Succeeded : CallEnd::Waiting,
+          .began = call.invoked,
+          .took = Nanos(call.returned.value_or(now) - call.invoked),
+          .via = call.via,
+          .checks_health = call.each && holds_alternative<rpc::RangeRequest>(call.request),
+          .program = program == nullptr ? "" : program->name,
+          .user = call.login.name};
+}
+
+// Unless one goes wrong, a program's calls are details of the question about the program.
+bool is_usual_call_of_program(const MadeCall& one, const client::Program* program) {
+  return program != nullptr && one.error.empty() && one.end != CallEnd::Stale &&
+         one.took < kSlowRequest;
+}
+
 void add_simulated_calls(std::vector<MadeCall>& out, const sim::World& world,
                          const RequestTopic* only) {
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (only != nullptr && (only->client != no || only->call != number)) continue;
       const client::Program* program = client->programs().find(call.program);
-      MadeCall one{.topic = {.client = no, .call = number},
-                   .request = &call.request,
-                   .end = call.answer ? CallEnd::Succeeded : CallEnd::Waiting,
-                   .began = call.invoked,
-                   .took = Nanos(call.returned.value_or(world.now()) - call.invoked),
-                   .via = call.via,
-                   .checks_health = call.each && holds_alternative<rpc::RangeRequest>(call.request),
-                   .program = program == nullptr ? "" : program->name,
-                   .user = call.login.name};
-      if (call.answer) {
-        note_answer_of_call(one, world, call,
-                            only != nullptr || number + kCallsExamined >= client->next_call());
-      }
-      // Unless one goes wrong, a program's calls are details of the question about the program.
-      const bool is_usual =
-          one.error.empty() && one.end != CallEnd::Stale && one.took < kSlowRequest;
-      if (only != nullptr || program == nullptr || !is_usual) out.push_back(std::move(one));
+      MadeCall one = simulated_call({.client = no, .call = number}, call, program, world.now());
+      const bool is_examined = only != nullptr || number + kCallsExamined >= client->next_call();
+      if (call.answer) note_answer_of_call(one, world, call, is_examined);
+      if (only != nullptr || !is_usual_call_of_program(one, program)) out.push_back(std::move(one));
     }
   }
 }

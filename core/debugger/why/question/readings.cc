@@ -143,8 +143,8 @@ class QuestionFilter {
       const bool is_subject = has_term_of(subjects, word);
       const bool is_value = is_same_name(question.value, word);
       if (has_term_of(related, word)) uses.add(at, kOtherWordPoints, false);
-      if (has_term_of(own, word))
-        uses.add(at, is_numbered_name(word) ? kNearNamePoints : kOtherWordPoints, true);
+      const auto own_points = is_numbered_name(word) ? kNearNamePoints : kOtherWordPoints;
+      if (has_term_of(own, word)) uses.add(at, own_points, true);
       if (is_named_in(question.near, word)) uses.add(at, kNearNamePoints, true);
       if (is_subject) uses.add(at, kSubjectPoints, true);
       if (is_value) uses.add(at, kClaimPoints, true);

@@ -403,7 +403,7 @@ std::string Slice::opening() {
     } else {
       sentences.push_back(opening_clause(*one, outcome_->link, false));
     }
-    if (!one->kind->rule.empty()) sentences.push_back(std::string(one->kind->rule));
+    if (!one->kind->rule.empty()) sentences.emplace_back(one->kind->rule);
   }
   if (outcome_->kind != nullptr && !outcome_->kind->rule.empty())
     sentences.emplace_back(outcome_->kind->rule);

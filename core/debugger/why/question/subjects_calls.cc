@@ -119,10 +119,11 @@ void follow_success(Slice& slice, const FollowedRequest& followed, const client:
   const auto* put = get_if<rpc::PutRequest>(&request);
   const auto* erase = get_if<rpc::DeleteRangeRequest>(&request);
   if (put != nullptr && follow_detachment(slice, put->key, followed.trace.revision)) return;
-  if (const auto& txn = followed.trace.txn; txn && !txn->sentence.empty())
+  if (const auto& txn = followed.trace.txn; txn && !txn->sentence.empty()) {
     slice.add("checked", txn->step, {txn->member}, {{"check", txn->sentence}})
         .in_view("transaction")
         .decides();
+  }
   if (holds_alternative<rpc::LeaseRequest>(request)) follow_lease_call(slice, request, call);
   if (can_ask && trace::message_in<rpc::StatusRequest, rpc::MaintenanceRequest>(request) != nullptr)
     follow_file_size(slice, attempt.member);
@@ -140,10 +141,11 @@ void follow_success(Slice& slice, const FollowedRequest& followed, const client:
   }
   if (erase != nullptr && followed.trace.revision != 0)
     slice.add_state("tombstones", 0, {}).remarks();
-  if (const auto& check = followed.trace.permissions; check && !followed.request.user.empty())
+  if (const auto& check = followed.trace.permissions; check && !followed.request.user.empty()) {
     slice.add("checked", check->step, {check->member}, {{"check", check->sentence}})
         .in_view("auth")
         .remarks();
+  }
   if (const trace::Milestone* committed = attempt.find(TraceStage::Committed, slice.position()))
     slice.add_narrated(committed->step);
 }

@@ -200,9 +200,10 @@ class LockSubject {
       return follow_key(slice_, furthest_member(slice_.world()), kv.key, UserExpects::Absent);
     add_start(*owner);
     const client::Program& program = *owner->program;
-    if (program.over || program.paused)
+    if (program.over || program.paused) {
       state(program.over ? KindName("program-ended") : KindName("program-paused"), *owner)
           .decides();
+    }
     // A shorter TTL would only take the lock from a holder that is alive.
     const FoundCall renewal = last_call(slice_.world(), [&](const client::Call& call) {
       return lease_named_by(call.request) == kv.lease;

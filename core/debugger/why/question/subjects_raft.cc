@@ -119,9 +119,10 @@ void follow_abstention(Slice& slice, const PastElection& election, std::uint32_t
   const std::size_t position = winning == nullptr ? election.winner.elected : winning->step - 1;
   const sim::World& world = slice.world_at(position);
   const server::VolatileState* memory = sim::find_running(world, no);
-  if (winning != nullptr)
+  if (winning != nullptr) {
     add_campaign(slice, *winning)
         .as(winning->told_by != 0 ? SlicedFact::Part::Reason : SlicedFact::Part::Remark);
+  }
   if (winning != nullptr && winning->told_by != 0) return;
   if (memory == nullptr || !trace::process_obstacle(world, no).empty() || winning == nullptr ||
       slice.flow() == nullptr) {
@@ -151,9 +152,10 @@ bool follow_failed_challenge(Slice& slice, const TermLeader& leader) {
   add_campaign(slice, last);
   follow_defeat(slice, last);
   const raft::Raft& raft = slice.world_at(last.step).member(last.member).running().raft;
-  if (raft.role() == raft::RoleName::PreCandidate)
+  if (raft.role() == raft::RoleName::PreCandidate) {
     slice.add_state("pre-vote-harmless", last.step, {last.member}, {{"term", raft.term()}})
         .remarks();
+  }
   return true;
 }
 
@@ -301,10 +303,11 @@ void ask_about_uncommitted(Slice& slice, std::uint32_t member, Index index) {
   if (loss != nullptr) loss->decides();
   const std::vector<trace::Blocker> blockers = trace::leader_obstacle(world, leader).blockers;
   follow_blockers(slice, blockers, slice.position());
-  if (!blockers.empty() || committer != 0)
+  if (!blockers.empty() || committer != 0) {
     slice.expect(
         EntryUncommittedOutcome{index, description, count_committed(world, index, description)},
         millis(300));
+  }
 }
 
 void ask_about_entry_on(Slice& slice, std::uint32_t no, Index index) {
@@ -497,10 +500,11 @@ Result<void> ask_about(Slice& slice, const EntryTopic& topic) {
   const Index index = topic.index != Index(0) ? topic.index : entry_in_question(world);
   slice.topic() = EntryTopic{index, topic.member, topic.expected};
   const std::uint32_t holder = best_holder(world, index);
-  if (holder == 0 || index == Index(0))
+  if (holder == 0 || index == Index(0)) {
     return fail(
         Errc::NotFound,
         text("no running member has a log entry {}; `show log` prints the logs", index.value()));
+  }
   if (topic.member != 0 && !world.member(topic.member).up())
     return fail(member_to_ask(world, topic.member).error());
   // The entry that the user expected there may have given way to another.

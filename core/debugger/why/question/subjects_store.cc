@@ -158,10 +158,11 @@ Result<void> ask_about(Slice& slice, const LeaseTopic& topic) {
     return {};
   }
   const LoggedWrite end = end_of_lease(slice, id);
-  if (end.step == 0)
+  if (end.step == 0) {
     return fail(
         Errc::NotFound,
         text("there is no lease {:x} up to this step; `lease list` prints the IDs", id.value()));
+  }
   slice.ask(text("Why did {} {}?", about, end.is_internal ? "expire" : "end"), about);
   slice.expect(LeaseGoneOutcome{id, name}, end.is_internal ? Nanos(0) : millis(100));
   if (end.is_internal) expect_result_of_renewer(slice, id, topic.renewer);

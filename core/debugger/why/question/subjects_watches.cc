@@ -58,14 +58,7 @@ class WatchSubject {
     // Until a member has created the watch, it is not known which changes it will get.
     if (first_wanted_revision(watch_) <= 0) return ask_about_silence();
     const std::vector<Event> events = events_of(watch_, key);
-    if (events.empty() && !key.empty()) {
-      conclude_silence(
-          text("Why has {} received no event of {}?", name_, narration::shown_key(key)));
-      if (!is_watched(key)) slice_.expect(NoOutcome{});
-      slice_.add_state("no-change", slice_.position(), {}, {{"key", narration::shown_key(key)}})
-          .decides();
-      return;
-    }
+    if (events.empty() && !key.empty()) return ask_about_unchanged(key);
     if (events.empty() || !blockers_of_watch(slice_, one_).empty()) return ask_about_silence();
     if (ask_about_late(events.back(), millis(100))) return;
     // The user may be waiting for the key to expire.
@@ -172,6 +165,13 @@ class WatchSubject {
     ask(std::move(question));
     slice_.conclude(
         slice_.add_state("watch-silent", slice_.position(), places(), {one_.operand()}));
+  }
+
+  void ask_about_unchanged(const Blob& key) {
+    conclude_silence(text("Why has {} received no event of {}?", name_, narration::shown_key(key)));
+    if (!is_watched(key)) slice_.expect(NoOutcome{});
+    slice_.add_state("no-change", slice_.position(), {}, {{"key", narration::shown_key(key)}})
+        .decides();
   }
 
   SlicedFact& add_lack(const Event& event) {

@@ -122,12 +122,15 @@ void add_needed_faults(sim::Timeline& timeline, std::vector<WhyLink>& facts,
     if (!one.what.line.text.empty()) link.fact.operands.emplace_back("command", one.what.line.text);
     // The slice may have the same line once more, for other links.
     const std::size_t kept = link.step;
+    const server::Address place = link.fact.at;
     std::erase_if(facts, [&](const WhyLink& other) {
       return other.group == FactGroup::Fault && other.step != kept && one.what.has_step(other.step);
     });
     if (repair == 0 || repair >= end) continue;
     facts.push_back(link_of_step(timeline, repair, LinkRole::Spread));
     facts.back().group = FactGroup::Repair;
+    // Which link a heal mends last is chance.
+    if (facts.back().fact.id.kind == "mended-all") facts.back().fact.at = place;
   }
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <numeric>
 #include <set>
+#include <tuple>
 
 #include "base/text.h"
 #include "gui/scene/why/why_view.h"
@@ -204,7 +205,8 @@ class RunPainter {
     for (const DrawnFact& one : run.facts) draw_mark(one);
     std::vector<DrawnFact> by_weight = run.facts;
     std::ranges::stable_sort(by_weight, std::greater<>(), [](const DrawnFact& one) {
-      return std::pair(one.link->group == FactGroup::Fault, one.link->weight);
+      return std::tuple(one.link->group == FactGroup::Fault, one.link->weight,
+                        one.link->fact.until);
     });
     for (const DrawnFact& one : by_weight) draw_label(*one.link);
   }

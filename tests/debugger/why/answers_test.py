@@ -387,6 +387,55 @@ class DecidingFacts(unittest.TestCase):
         self.assertEqual(answer(scenario, answer(scenario, "L1")["links"][-1]["step"])["question"], "Why did lease L1 expire?")
 
 
+class RightFacts(unittest.TestCase):
+    LOST_COMMIT = "cluster 2 --preset v3.5.21; settle; run 6s; member remove n1 --endpoints=n1; run 500ms"
+    LOST_COMMIT += "; crash n2 keep all for 2s; run 10s"
+
+    def test_the_member_that_raised_the_term_is_the_one_that_campaigned(self):
+        for seed in (1, 2):
+            reply = answer(f"cluster 5 --seed {seed} --as v3.4.23; settle; partition n5 for 6s; run 8s", "leader")
+            self.assertEqual([one["at"] for one in reply["facts"] if one["kind"] == "raised-term"], ["n5"])
+
+    def test_a_cleared_partition_is_not_in_the_opening(self):
+        said = answer(f"{SETTLED}; partition n1 for 4s; partition n3 for 4s; run 8s", "leader")["answer"]
+        self.assertRegex(said, "Without `partition n3 for 4s`")
+        self.assertNotRegex(said, "partition n1|partitioned")
+
+    def test_a_follower_with_auto_compaction_is_not_said_to_have_none(self):
+        scenario = f"{SETTLED}; stop n1; restart n1 --auto-compaction-retention=5s; settle; put a 1; run 8s"
+        self.assertIn("n1 has auto-compaction, but is not the leader", answer(scenario, "no compaction n1")["answer"])
+
+    def test_a_read_of_an_old_revision_is_not_narrated_as_current(self):
+        said = after('cluster 1; settle; put a 1; put b 2; put c 3; get "" --prefix --rev=3 &; run 10ms', "show story")
+        self.assertNotIn("revision 4", re.findall("c1 receives.*", said)[-1])
+
+    def test_a_killed_holder_has_a_whole_result(self):
+        said = after("cluster 1; settle; lock job --ttl 2 --name A; cancel A --kill; run 5s", "scenario")
+        self.assertIn("was killed; its lease has expired", said)
+
+    def test_the_story_of_a_canceled_watch_has_the_compaction(self):
+        writes = "put a 1 --endpoints=n3; put a 2 --endpoints=n3; put a 3 --endpoints=n3; compact 4 --endpoints=n3"
+        story = answer(f"{SETTLED}; watch a --endpoints=n1 --client=c2; crash n1 for 3s; {writes}; run 7s", "w1")["stories"][0]
+        self.assertIn("compacts its history at revision 4", json.dumps(story["rows"]))
+
+    def test_a_forgotten_commit_index_explains_a_missing_leader(self):
+        self.assertIn("commit-forgotten", [one["kind"] for one in answer(self.LOST_COMMIT, "no leader")["facts"]])
+
+    def test_a_question_about_a_removed_peer_does_not_clear_the_crash(self):
+        said = after(self.LOST_COMMIT, "why does n2 still think n1 is in the cluster")
+        self.assertRegex(said, "Without `crash n2|Which question")
+        self.assertNotIn("Not a cause", said)
+
+    def test_a_small_file_is_explained_by_its_defragmentation(self):
+        scenario = f"{SETTLED}; repeat 20 put k {'x' * 4000}; compact 21; run 1s; defrag --endpoints=n1"
+        self.assertIn("rewrote n1's file", answer(scenario, "size n1")["answer"])
+
+    def test_two_responses_with_one_header_revision_are_explained_by_the_batch(self):
+        scenario = "cluster 1; settle; quietly repeat 1010 put /q/% x; watch /q/ --prefix --rev=2 -w json; run 500ms"
+        said = after(scenario, "why did my watch get two responses with the same header revision")
+        self.assertIn("at most 1,000 revisions", said)
+
+
 class Rows(unittest.TestCase):
     def test_a_cut_is_told_once(self):
         said = after("cluster 5 --seed 108; settle; crash n1; cut n2->n4; cut n3->n4; run 6s", "why leader")

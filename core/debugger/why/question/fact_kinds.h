@@ -91,7 +91,7 @@ inline constexpr auto kAll = std::to_array<FactKind>({
      "{n}'s Raft loop [waits|waited] for an fsync, and [sends|sent] nothing meanwhile"},
     {"wait-lane", kThen, Stuck, "storage", "{lane} waits", "{lane} [waits|waited] until {condition}"},
     {"leader-of-wait", kThen, Decision, "cluster", "follows {m}",
-     "{n}'s leader [is|was] {m} when that wait [begins|began]"},
+     "{n}'s leader [is|was] {m} at the start of the wait"},
     {"login-needs-quorum", kThen, Decision, "auth", "needs a quorum",
      "a login needs a leader with a quorum, even before a serializable read"},
     {"handler-stopped", kRule, Ended, "cluster", "stops",

@@ -211,10 +211,14 @@ void EventWalk::offer_headers(const sim::World& before, const sim::World& after,
         response.events.back().kv.mod_revision >= response.header.revision)
       continue;
     OfferedQuestion& added = out_.emplace_back(question_of_watch(after, {client, number}));
+    // If the response has several revisions, the answer about its last event explains the batch.
+    const mvccpb::KeyValue& last = response.events.back().kv;
     added.topic = StepTopic{batch->second};
+    if (response.events.front().kv.mod_revision != last.mod_revision)
+      added.topic = ReceivedEventTopic{{client, number}, std::string(last.key.view())};
     added.text =
         text("Why did {} get a batch that ends at revision {}, with the header revision {}?",
-             added.names.front(), response.events.back().kv.mod_revision, response.header.revision);
+             added.names.front(), last.mod_revision, response.header.revision);
     added.notability = Notability::Possible;
     added.subjects += " response";
     added.claims = "header | same header | two response | same revision | batch | split";

@@ -76,7 +76,7 @@ bool follow_election(Slice& slice, const PastElection& election) {
     return one.member != no && one.step < winning->step && !one.refusals.empty();
   });
   if (rival != election.campaigns.end() && !is_deposed) {
-    add_campaign(slice, *rival);
+    add_campaign(slice, *rival).link.weight = FactWeight::Deciding;
     follow_defeat(slice, *rival);
   }
   return is_deposed;

@@ -143,7 +143,7 @@ std::vector<WhyLink> all_facts(const WhyAnswer& answer);
 std::string to_brief_text(const WhyAnswer& answer);
 // The same with all details.
 std::string to_text(const WhyAnswer& answer);
-// A report for an issue or a chat. `script` reproduces the run.
-std::string to_markdown(const WhyAnswer& answer, std::string_view script);
+// For a report in an issue or a chat.
+std::string to_markdown(const WhyAnswer& answer);
 
 }  // namespace orrery::explain

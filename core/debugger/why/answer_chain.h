@@ -1,5 +1,5 @@
-// Puts what the replays have shown into an answer. A violation gets a chain from its triggers to the harm, and any other
-// outcome the facts of fact_choice.h.
+// Puts what the replays have shown into an answer. A violation gets a chain from its triggers to the harm, and any
+// other outcome the facts of fact_choice.h.
 #pragma once
 
 #include <optional>

@@ -3,7 +3,6 @@
 #include <cstdlib>
 
 #include "base/strings/ascii.h"
-#include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
 #include "compat/bug_lookup.h"
@@ -243,7 +242,7 @@ std::vector<WhyLink> all_facts(const WhyAnswer& answer) {
   return out;
 }
 
-std::string to_markdown(const WhyAnswer& answer, std::string_view script) {
+std::string to_markdown(const WhyAnswer& answer) {
   std::string out =
       text("## {}\n\n{}\n\n", markdown_text(answer.question.text), markdown_text(answer.sentence));
   for (const std::string& one : answer.verdicts) out += markdown_text(one) + "\n\n";
@@ -268,9 +267,7 @@ std::string to_markdown(const WhyAnswer& answer, std::string_view script) {
     for (std::string& line : lines) line = markdown_text(line);
     out += text("- **{}** {}\n", markdown_text(one.setting), joined(lines, "\n  - "));
   }
-  if (script.empty()) return out;
-  return out + "\nTo reproduce it, save this as `run.crank` and run `orrery play run.crank`:\n\n" +
-         fenced(script_with_escapes(script));
+  return out;
 }
 
 }  // namespace orrery::explain

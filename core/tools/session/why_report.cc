@@ -16,7 +16,7 @@ Result<std::string> why_report(const SharedRun& run, const ProgressCallback& pro
   on.set_scenario_source([&] { return scenario::replays_of(asked.scenario(), on, progress); });
   const auto answer = script::answer_to(on, run.texts().question);
   if (!answer) return fail(answer.error());
-  const std::string report = explain::to_markdown(*answer, "");
+  const std::string report = explain::to_markdown(*answer);
   // A lab's script would name the rule that it hides.
   if (on.in_lab()) return report;
   return report_ending(run, progress).transform([&](const std::string& ending) {

@@ -110,7 +110,7 @@ TEST(Remedies, RequiringALeaderTurnsASilentWatchIntoAnError) {
               AllOf(HasSubstr("not require a leader"), HasSubstr("canceled with \"no leader\""),
                     HasSubstr(remedy.command)));
   EXPECT_THAT(json_line(json_of(answer)), HasSubstr(R"("remedies":[{"name":"require-leader",)"));
-  EXPECT_THAT(to_markdown(answer, ""),
+  EXPECT_THAT(to_markdown(answer),
               HasSubstr("- **clientv3.WithRequireLeader** turns it into an error."));
   enter_remedy(run, remedy);
   run.run("expect w1.canceled and events(w1) == 0");

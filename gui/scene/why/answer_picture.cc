@@ -67,7 +67,7 @@ Nanos time_of_fact(const WhyLink& link) {
   return link.fact.id.kind.empty() ? link.time : link.fact.time;
 }
 
-bool is_timer(const WhyLink& link) {
+bool is_timer_fact(const WhyLink& link) {
   return link.group != FactGroup::Fault && link.group != FactGroup::Stuck &&
          link.fact.until != Nanos(0);
 }
@@ -279,13 +279,13 @@ class RunPainter {
 
   // A timer is a wedge that runs down, until the next one restarts it.
   void draw_timer(const WhyLink& link, const DrawnRun& run) {
-    if (!is_timer(link)) return;
+    if (!is_timer_fact(link)) return;
     const Point start = point_of(link);
     const double deadline = axis_.x_of(link.fact.until);
     double end = deadline;
     for (const DrawnFact& one : run.facts) {
       const Point other = point_of(*one.link);
-      if (is_timer(*one.link) && other.y() == start.y() && other.x() > start.x())
+      if (is_timer_fact(*one.link) && other.y() == start.y() && other.x() > start.x())
         end = std::min(end, other.x());
     }
     const double slat = px(4);

@@ -69,22 +69,23 @@ bool repeats_opening(const WhyLink& link) {
   return link.is_of_state && link.weight == FactWeight::InOpening && link.fact.until == Nanos(0);
 }
 
+std::string other_run_line(const Story& story, const StoryRow& row) {
+  const std::string time = other_run_time(story, row);
+  if (!row.there || (row.is_shared && time.empty())) return {};
+  return text("  Other run{}: {}", time.empty() ? "" : " at " + time,
+              row.is_shared ? "The same." : row.there->sentence);
+}
+
 std::string story_text(const WhyAnswer& answer, const Story& story) {
   std::string other = story.other.title;
   other.front() = lower_case(other.front());
   std::string out = text("\n  This run, and the other run {}:\n", other);
   for (const StoryRow& row : story.rows) {
     if (&row != &story.rows.back() && repeats_opening(row.link)) continue;
-    const std::string time = other_run_time(story, row);
-    std::string there;
-    if (row.there && (!row.is_shared || !time.empty())) {
-      there = text("  Other run{}: {}", time.empty() ? "" : " at " + time,
-                   row.is_shared ? "The same." : row.there->sentence);
-    }
     const std::string here =
         row.here ? (row.is_shared ? "Both runs: " : "") + row.here->sentence : "";
     out += timed_lines(time_in(story, (row.here ? row.here : row.there)->time),
-                       {here, labeled_line_text(answer, row.link), there});
+                       {here, labeled_line_text(answer, row.link), other_run_line(story, row)});
   }
   return out;
 }

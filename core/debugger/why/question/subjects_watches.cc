@@ -57,6 +57,10 @@ class WatchSubject {
     if (is_canceled()) return ask_about_end();
     // Until a member has created the watch, it is not known which changes it will get.
     if (first_wanted_revision(watch_) <= 0) return ask_about_silence();
+    ask_about_nothing_missed(key);
+  }
+
+  void ask_about_nothing_missed(const Blob& key) {
     const std::vector<Event> events = events_of(watch_, key);
     if (events.empty() && !key.empty()) return ask_about_unchanged(key);
     if (events.empty() || !blockers_of_watch(slice_, one_).empty()) return ask_about_silence();

@@ -126,6 +126,10 @@ test('the list of labs, the book and the search lead back to the seat, and say w
   await picture('lab');
   await arrives(seat, 'answer');
   assert.equal((await rowOf('Student <b>', 'first-watch'))[2], '1');
+  await page.go(`${lesson.teacher}1/`);
+  await shows('#seat-bar', 'Teacher');
+  await follow('#seat-bar a', 'All students');
+  await shows('.tile', 'Student <b>');
 });
 
 test('a student who leaves is forgotten, and the next one gets nothing of theirs', async () => {

@@ -253,6 +253,38 @@ test('a line that is being typed survives a change in another tab', async () => 
   await page.find('#panel-scenario .things button', 'put second');
 });
 
+test("a line's open form, and Undo of a deleted line, survive a change in another tab", async () => {
+  const lines = () => page.ask('[...document.querySelectorAll("#panel-scenario .things button")].map((one) => one.title).join()');
+  const changeElsewhere = async (line) => {
+    await page.until('dispatchEvent(new Event("beforeunload", { cancelable: true }))');
+    const [toFirst] = await openTab(`${server.address}index.html`);
+    await page.click('#reopen');
+    await page.type(line);
+    await page.until(`${storedOf('draft')}.some(({ value }) => value.text.includes('${line}'))`);
+    await toFirst();
+    await shows('#draft-bar', 'has newer work');
+  };
+  await page.go(`${server.address}index.html`);
+  await page.click('#ways button', 'New cluster');
+  await page.type('put first 1');
+  await page.click('#panel-scenario .things button', 'put first');
+  await page.click('#panel-scenario .things button', 'Edit this line');
+  await page.find('#form [name=value]', '');
+  await changeElsewhere('put second 2');
+  await page.ask(`Object.assign(document.querySelector('#form [name=value]'), { value: '7' }).oninput()`);
+  await page.click('#form button', 'Change');
+  await page.until(async () => /put first 7/.test(await lines()));
+
+  await page.go(`${server.address}index.html?again`);
+  await page.click('#ways button', 'New cluster');
+  for (const line of ['put kept 1', 'put deleted 1']) await page.type(line);
+  await page.click('#panel-scenario .things button', 'put deleted');
+  await page.click('#panel-scenario .things button', 'Delete');
+  await changeElsewhere('put third 3');
+  await page.click('#panel-scenario .things button', 'Undo');
+  assert.match(await lines(), /\d\. put deleted 1/);
+});
+
 test("a stale tab and an old file take nothing from a lab's record", async () => {
   await openOwnLab();
   await solve(1);
@@ -446,6 +478,8 @@ for (const flag of ['--no-graded', '--graded']) {
 
     await post(`${lesson.teacher}gather`);
     await shows('#visit-bar', "your teacher's run");
+    await shows('#told', 'c = 1');
+    await page.settle();
     await picture('broadcast');
     const sent = JSON.stringify(await (await fetch(`${seat}visit`)).json());
     assert.match(sent, /put c/);

@@ -31,8 +31,10 @@ class Drafts {
     this.work.addEventListener('arrived', () => this.keepSoon());
     document.addEventListener('visibilitychange', () => this.keep());
     addEventListener('beforeunload', (event) => {
-      const states = page.visit.own?.documents.states ?? this.states;
-      const runs = page.visit.own?.stand.runs ?? page.documents.open;
+      const { own } = page.visit;
+      const states = own?.documents.states ?? this.states;
+      // A visit may have begun before the user opened any run.
+      const runs = own ? own.stand?.runs ?? [] : page.documents.open;
       if (parent === window && runs.some(({ id, edited }) => edited && states.get(id)?.change)) event.preventDefault();
     });
   }

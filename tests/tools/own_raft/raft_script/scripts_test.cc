@@ -54,7 +54,8 @@ TEST_P(GivenScripts, EachRaftScriptProducesItsExpectedOutputByteForByte) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Folders, GivenScripts,
-                         testing::Values("interaction", "quorum", "confchange", "traces"));
+                         testing::Values("interaction", "quorum", "confchange", "traces"),
+                         [](const auto& folder) { return std::string(folder.param); });
 
 // Our own stories. ORRERY_REWRITE=1 writes what we answer now into the files; read the difference.
 TEST(Scripts, OurGoldenRaftScriptsProduceTheirExpectedOutput) {

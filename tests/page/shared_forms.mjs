@@ -1,8 +1,9 @@
 #!/usr/bin/env node
-// Nothing that the web app makes for others has a password, a hash, real data, a deleted line or another branch.
+// Nothing that the web app makes for others has a password, a hash, a token, real data, a deleted line or another branch.
 //   use: shared_forms.mjs SITE ORRERY
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -10,6 +11,7 @@ import { startCore } from './core.mjs';
 
 const [site, orrery] = process.argv.slice(2);
 const [kPassword, kReal, kDeleted, kAside] = ['MarkerPassw0rd', 'marker-real-data', 'marker-deleted', 'marker-aside'];
+const kToken = 'MarkerTokenAbcde';
 const kLogin = `--user=root:${kPassword}`;
 const kUsers = [`user add root:${kPassword}`, 'role add root', 'user grant-role root root', 'auth enable'];
 const kEnding = ['branch aside', `put ${kAside} 1 ${kLogin}`, 'switch main', 'mark own --title=Shown --view=raft-logs', 'crash n1', `put last 1 ${kLogin}`];
@@ -40,6 +42,34 @@ function runWithRealData(release) {
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+/**
+ * A recording of a real client that logs in, and then sends another cluster's token.
+ * @param {string} release
+ */
+async function runWithToken(release) {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-forms-'));
+  const options = ['--as', release, '--members', '1', '--control', '127.0.0.1:0', '--record', 'r.orrery'];
+  const server = spawn(resolve(orrery), ['serve', ...options], { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] });
+  const ended = once(server, 'exit');
+  try {
+    const { endpoints } = JSON.parse(String((await once(server.stdout, 'data'))[0]).split('\n')[0]);
+    const call = (method, fields, token = '') =>
+      fetch(`http://${endpoints.n1}/v3/${method}`, { method: 'POST', body: JSON.stringify(fields), headers: { Authorization: token } });
+    await call('auth/user/add', { name: 'root', password: kPassword });
+    await call('auth/role/add', { name: 'root' });
+    await call('auth/user/grant', { user: 'root', role: 'root' });
+    await call('auth/enable', {});
+    await call('kv/range', { key: btoa(kReal) }, `${kToken}.1`);
+  } finally {
+    server.kill();
+    await ended;
+  }
+  const text = readFileSync(join(folder, 'r.orrery'), 'utf8');
+  rmSync(folder, { recursive: true });
+  assert.ok(unpacked(text).includes(kToken), 'the recording has the token');
+  return text;
 }
 
 const ask = await startCore(site);
@@ -76,5 +106,8 @@ for (const release of ['v3.4.23', 'v3.6.0']) {
   check(`a disk of ${release}`, ['load real.orrery', ...kEnding], [kPassword, kReal, kAside]);
   assert.ok(ask('share').pseudonyms);
   assert.ok(unpacked(ask('share', { real_data: true }).text).includes(kReal), 'the user can ask for the real data');
+  ask('keep', { files: { 'client.orrery': await runWithToken(release) } });
+  check(`a client of ${release}`, ['load client.orrery', ...kEnding], [kPassword, kToken, kReal, kAside]);
+  assert.ok(!unpacked(ask('share', { real_data: true }).text).includes(kToken), 'the real data has no token either');
 }
 console.log('No form has a marker.');

@@ -81,7 +81,7 @@ def until_prompt(terminal):
         ("", f"expect {ENDLESS}"),
         ("", f"until not ({ENDLESS})"),
         (f'when leader.exists("a") and not ({ENDLESS}) crash n1', "put a 1"),
-        (f'invariant not leader.exists("a") or ({ENDLESS})', "put a 1"),
+        (f'always safe: not leader.exists("a") or ({ENDLESS})', "put a 1"),
         ("V=" + "a" * 2000, "echo $V$V$V$V | grep " + "a*" * 500 + "b"),
     ],
     ids=["print", "expect", "until", "when", "invariant", "grep"],

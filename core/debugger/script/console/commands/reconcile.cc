@@ -207,11 +207,14 @@ class ReconcilePass {
                 one.value ? "modified" : "modified or deleted", one.mod_revision.value_or(0));
   }
 
-  // A breakpoint or a failed request ends the pass. Neither is an error of the command, because the next pass goes on.
+  // A breakpoint, or a request that fails or gets no response, ends the pass. That is no error of the command,
+  // because the next pass goes on.
   bool has_response(std::string_view label) {
     const client::Call* call = on_.last_request().call(on_.world());
     if (on_.break_met() || call == nullptr || !call->answer) {
-      on_.note(text("{}: the pass stopped at a breakpoint, before its end", label));
+      on_.note(text("{}: {}", label,
+                    on_.break_met() ? "the pass stopped at a breakpoint, before its end"
+                                    : "the request has no response yet, so the pass ends"));
       return false;
     }
     if (call->answer->error) on_.print(text("{}: the request failed, so the pass ends", label));

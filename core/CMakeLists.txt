@@ -11,8 +11,8 @@ set(folders
   debugger/script/scenario
   tools/own_raft/raft_script tools/real_etcd/diagnose tools/real_etcd/robustness debugger/exporter
   tools/search/outcomes tools/search/fuzz
-  debugger/anonymize tools/api
-  tools/platform tools/session tools/course/bug_catalog tools/course
+  debugger/anonymize
+  tools/platform tools/api tools/session tools/course/bug_catalog tools/course
   tools/serve tools/serve/etcd
   tools/own_raft/node_runner tools/real_etcd/importer tools/real_etcd/mirror tools/real_etcd/confirm
   tools/course/function_grader tools/course/raft_grader tools/course/gradebook tools/course/authoring
@@ -23,11 +23,11 @@ if(NOT ORRERY_ADD_ONS)
 endif()
 if(ORRERY_PAGE)
   # The web app has no operating system below it, so it takes only the folders up to the anonymizer.
-  list(FIND folders tools/api first_native)
+  list(FIND folders tools/platform first_native)
   list(SUBLIST folders 0 ${first_native} folders)
 elseif(ORRERY_LIBRARY_ONLY OR ORRERY_CORE_ONLY)
   # These builds compile only what their targets link. The later folders would look for libraries that they do not need.
-  list(FIND folders tools/platform first_unused)
+  list(FIND folders tools/session first_unused)
   list(SUBLIST folders 0 ${first_unused} folders)
 endif()
 foreach(folder IN LISTS folders)

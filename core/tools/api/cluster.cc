@@ -1,17 +1,12 @@
 // Implements the public Cluster by turning each call into a line of the command language. The run that it saves is
 // therefore an ordinary one, and the debugger shows these lines.
 #include <array>
-#include <cerrno>
-#include <cstdio>
-#include <cstring>
-#include <filesystem>
-#include <fstream>
 #include <orrery/cluster.h>
-#include <unistd.h>
 #include <utility>
 
 #include "base/text.h"
 #include "base/uncoded_errors.h"
+#include "platform/output_file.h"
 #include "script/console/play_lines.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
@@ -377,24 +372,16 @@ std::string Cluster::run(std::string_view lines) {
   return script::output_of(outcome);
 }
 
-// core/tools/platform is not used here, because every user of the library would have to link its dependencies.
 void Cluster::save(const std::string& file) const {
-  const std::string run = script::to_text(script::record(impl_->interpreter.timeline()));
-  std::error_code error;
-  const bool is_stream = std::filesystem::is_other(file, error);
-  const bool holds_data =
-      std::filesystem::is_regular_file(file, error) && !std::filesystem::is_empty(file, error);
-  if (holds_data && !file.ends_with(".orrery"))
+  // A program has no --force and nobody to ask.
+  const auto refuse = [&](const std::string& /*question*/) -> bool {
     throw Error(text("cannot write {}: it exists, and its name does not end in .orrery", file));
-  // A failure must leave the old file whole.
-  const std::string unsaved = is_stream ? file : text("{}.unsaved-{}", file, ::getpid());
-  std::ofstream out(unsaved, std::ios::binary);
-  out << run;
-  out.close();
-  if (out && (is_stream || std::rename(unsaved.c_str(), file.c_str()) == 0)) return;
-  const std::string reason = std::strerror(errno);
-  if (!is_stream) std::filesystem::remove(unsaved, error);
-  throw Error(text("cannot write {}: {}", file, reason));
+  };
+  const auto output = platform::OutputFile::named(file, ".orrery", {.confirms = refuse});
+  if (!output) throw Error(output.error().detail);
+  const auto written =
+      output->write(script::to_text(script::record(impl_->interpreter.timeline())));
+  if (!written) throw Error(written.error().detail);
 }
 
 }  // namespace orrery

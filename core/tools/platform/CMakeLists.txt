@@ -1,3 +1,10 @@
+# The gate for writing files stands alone, so that the public library can use it without the dependencies below.
+orrery_library(files SOURCES destination.cc disk_quota.cc files.cc output_file.cc unsaved_file.cc USES base)
+target_compile_definitions(orrery_files PRIVATE ORRERY_RAW_WRITES)
+if(ORRERY_LIBRARY_ONLY OR ORRERY_CORE_ONLY)
+  return()
+endif()
+
 find_path(ORRERY_EDITLINE_INCLUDE editline/readline.h REQUIRED)
 find_library(ORRERY_EDITLINE edit REQUIRED)
 find_package(ZLIB REQUIRED)
@@ -14,16 +21,15 @@ endif()
 
 orrery_library(platform
   SOURCES
-    appended_file.cc output_file.cc own_files.cc
-    data_dir.cc destination.cc disk_quota.cc files.cc interrupt.cc line_editor.cc parent_process.cc print.cc real_path.cc system_calls.cc
-    temp_directory.cc temp_scope.cc terminal.cc unsaved_file.cc user_directories.cc wake_pipe.cc worker_pool.cc archive/lazy_file_copy.cc
+    appended_file.cc own_files.cc data_dir.cc interrupt.cc line_editor.cc parent_process.cc print.cc real_path.cc system_calls.cc
+    temp_directory.cc temp_scope.cc terminal.cc user_directories.cc wake_pipe.cc worker_pool.cc archive/lazy_file_copy.cc
     archive/read_data_dir.cc archive/sparse_file_writer.cc archive/unpack.cc archive/extract.cc
     archive/name_encoding.cc usable_cores.cc key_decoder.cc foreground_program.cc
     disk_mirror/disk_mirror.cc disk_mirror/memory_mapped_wal.cc disk_mirror/fsync_thread_pool.cc sandbox/child_process.cc
     sandbox/coprocess.cc sandbox/environment.cc sandbox/filesystem_jail.cc sandbox/free_memory.cc sandbox/interpreter_shims.cc
     sandbox/resource_limits.cc sandbox/sandbox.cc sandbox/seccomp_filter.cc system_layer_${system}.cc poller_${system}.cc
     own_data_dir.cc
-  USES base disk
+  USES base disk files
   LINKS ${ORRERY_EDITLINE} ${seccomp} LibArchive::LibArchive ZLIB::ZLIB)
 target_compile_definitions(orrery_platform PRIVATE ORRERY_RAW_WRITES $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
 if(ORRERY_ICONV)

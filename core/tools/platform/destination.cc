@@ -99,6 +99,16 @@ Result<void> check_output_folder(const std::string& folder) {
   return try_creating((at / "probe").string(), folder);
 }
 
+Result<void> make_folder(const std::string& path) {
+  std::error_code error;
+  std::filesystem::create_directories(path, error);
+  if (error) {
+    return fail(Errc::InvalidArgument,
+                text("{}: cannot create the directory: {}", path, error.message()));
+  }
+  return {};
+}
+
 // The file itself cannot carry the lock, because each write replaces it.
 Result<void> with_lock_on(const std::string& path, const std::function<Result<void>()>& update) {
   constexpr int kTries = 1000;

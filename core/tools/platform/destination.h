@@ -31,6 +31,10 @@ Result<void> check_destination(const std::string& path,
                                const std::vector<std::string>& inputs = {});
 // The same for a directory that will be created, with its parents, if it is missing.
 Result<void> check_output_folder(const std::string& folder);
+#ifdef ORRERY_RAW_WRITES
+// Creates the folder and its parents, unless they exist.
+Result<void> make_folder(const std::string& path);
+#endif
 
 // Runs `update` while no other process updates a file in the same directory through this function.
 Result<void> with_lock_on(const std::string& path, const std::function<Result<void>()>& update);

@@ -9,7 +9,6 @@
 #include "base/text.h"
 #include "platform/destination.h"
 #include "platform/file_descriptor.h"
-#include "platform/user_directories.h"
 
 namespace orrery::platform {
 

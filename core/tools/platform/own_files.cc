@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "platform/destination.h"
 #include "platform/user_directories.h"
 
 namespace orrery::platform {

@@ -15,16 +15,6 @@ Pipe::Pipe(int flags) {
   to = std::move(ends[1]);
 }
 
-bool write_all(int to, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t written = ::write(to, bytes.data(), bytes.size());
-    if (written < 0 && errno == EINTR) continue;
-    if (written <= 0) return false;
-    bytes.remove_prefix(static_cast<std::size_t>(written));
-  }
-  return true;
-}
-
 bool read_some(int from, std::string& bytes) {
   std::array<char, 65'536> buffer{};
   const ssize_t count = ::read(from, buffer.data(), buffer.size());

@@ -2,7 +2,6 @@
 
 #include <filesystem>
 
-#include "base/text.h"
 #include "platform/system_calls.h"
 #include "platform/system_layer.h"
 #include "source_dir.h"
@@ -30,16 +29,6 @@ std::string share_folder() {
   const auto installed = program.parent_path().parent_path() / "share/orrery";
   return std::filesystem::exists(installed / "labs", error) ? installed.string()
                                                             : std::string(ORRERY_SOURCE_DIR);
-}
-
-Result<void> make_folder(const std::string& path) {
-  std::error_code error;
-  std::filesystem::create_directories(path, error);
-  if (error) {
-    return fail(Errc::InvalidArgument,
-                text("{}: cannot create the directory: {}", path, error.message()));
-  }
-  return {};
 }
 
 }  // namespace orrery::platform

@@ -15,9 +15,5 @@ std::string cache_home();
 std::string keys_folder();
 // Returns the folder with the labs, docs and sources: share/orrery for an installed program, otherwise the checkout.
 std::string share_folder();
-#ifdef ORRERY_RAW_WRITES
-// Creates the folder and its parents, unless they exist.
-Result<void> make_folder(const std::string& path);
-#endif
 
 }  // namespace orrery::platform

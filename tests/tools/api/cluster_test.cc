@@ -1,7 +1,10 @@
 // Tests each function of the public Cluster, and what it does with bad arguments.
 #include <chrono>
+#include <filesystem>
+#include <fstream>
 #include <orrery/gtest.h>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include <gmock/gmock.h>
@@ -247,7 +250,26 @@ TEST_F(Api, BadArgumentsAreErrors) {
   EXPECT_THAT(error_of([&] { etcd.advance(-1s); }), HasSubstr("not negative"));
   EXPECT_THAT(error_of([&] { etcd.advance(Cluster::Duration::max()); }), HasSubstr("250 years"));
   EXPECT_THAT(error_of([&] { etcd.partition({}); }), HasSubstr("at least one member"));
-  EXPECT_THAT(error_of([&] { etcd.save("/dev/null/run"); }), StartsWith("cannot write"));
+  EXPECT_THAT(error_of([&] { etcd.save("/dev/null/run"); }), HasSubstr("cannot write"));
+}
+
+TEST_F(Api, SavingReplacesARunButNeitherARecordingNorAnotherFile) {
+  const auto holding = [](const std::string& name, const std::string& bytes) {
+    const std::string file = ::testing::TempDir() + name;
+    std::ofstream(file) << bytes;
+    return file;
+  };
+  const std::string recording = "orrery 2\n> serve\n  c101 guest 1 n1 ask\n";
+  for (const auto& [name, bytes, cause] :
+       {std::tuple("api-real.orrery", recording, "a recording of real clients"),
+        std::tuple("api-notes.txt", std::string("notes"), "does not end in .orrery")}) {
+    const std::string file = holding(name, bytes);
+    EXPECT_THAT(error_of([&] { etcd.save(file); }), HasSubstr(cause));
+    EXPECT_EQ(std::filesystem::file_size(file), bytes.size());
+  }
+  const std::string run = holding("api-run.orrery", "old");
+  etcd.save(run);
+  EXPECT_GT(std::filesystem::file_size(run), 100U);
 }
 
 TEST_F(Api, ScriptLinesStopAtTheFirstFailure) {

@@ -15,6 +15,7 @@
 #include "course/grade.h"
 #include "course/lab_record_format.h"
 #include "course/scoring/answer_form.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"

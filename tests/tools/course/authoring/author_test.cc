@@ -16,6 +16,7 @@
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "platform/archive/unpack.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "session/student_variant.h"

@@ -24,6 +24,8 @@ namespace {
 // Limits the interpreter's progress callbacks while it replays a part. One occurs every 16 steps and in each `repeat`
 // iteration.
 constexpr std::uint64_t kMaxProgressCallbacks = 40'000;
+// Each change of a student's invariants replays the lab's hidden runs. After this many, only the last state is tried.
+constexpr std::size_t kMaxTriedInvariants = 100;
 
 // What the task asks for, each condition by itself.
 struct RequiredConditions {
@@ -47,11 +49,9 @@ struct Done {
   std::size_t step = 0;
 };
 
-void look_whether_done(LabProgress& course, bool is_end, std::optional<Done>& best) {
-  // The student's invariants are evaluated only at the end, because trying them is slow.
-  const bool is_later = course.parts()[course.part()].task.is<InvariantTask>() && !is_end;
+void look_whether_done(LabProgress& course, std::optional<Done>& best) {
   const bool is_perfect = best && best->over.empty();
-  if (is_later || is_perfect || !course.is_reached()) return;
+  if (is_perfect || !course.is_reached()) return;
   Done now{.over = course.over_limits(),
            .step = course.session().interpreter().timeline().position()};
   if (!best || now.over.size() < best->over.size()) best = std::move(now);
@@ -219,6 +219,7 @@ PartGrade interim_grade(LabProgress& course, const RequiredConditions& condition
         {text("At the attempt's best moment, this goal was not met: {}.", one.goal_text()), 0});
   }
   grade_limits(course, done, out);
+  (void)grade_trials(course, out);  // the final grade reports a hidden run that fails
   weigh(out, course.parts()[course.part()].task.points);
   return out;
 }
@@ -236,8 +237,8 @@ struct ReplayedTask {
 
 bool may_have_interim_points(const LabProgress& course, const Part& part,
                              const RequiredConditions& conditions, bool is_done) {
-  return (is_done || conditions.open.size() > 1) && course.keeps_earned_points() &&
-         !part.task.is<InvariantTask>();
+  return (is_done || conditions.open.size() > 1 || part.task.is<InvariantTask>()) &&
+         course.keeps_earned_points();
 }
 
 Result<ReplayedTask> replay_task(LabProgress& course,
@@ -249,6 +250,7 @@ Result<ReplayedTask> replay_task(LabProgress& course,
   std::uint64_t looks = 0;
   bool alone = true;
   bool has_acted = false;
+  std::size_t invariants = 0;
   std::optional<Done> done;
   for (const script::Command& one : commands) {
     if (alone && has_acted && starts_over(one) && course.keeps_earned_points()) {
@@ -267,7 +269,9 @@ Result<ReplayedTask> replay_task(LabProgress& course,
       weigh(out.at_end, part.task.points);
       return out;
     }
-    look_whether_done(course, &one == &commands.back(), done);
+    if (part.task.is<InvariantTask>() && is_command(one.body, {"always", "forget"})) ++invariants;
+    if (invariants > kMaxTriedInvariants && &one != &commands.back()) continue;
+    look_whether_done(course, done);
     if (alone && has_acted && may_have_interim_points(course, part, conditions, done.has_value()))
       out.note(interim_grade(course, conditions, done));
   }
@@ -440,6 +444,8 @@ Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRe
   for (std::size_t number = attempts.size(); number > 0; --number) {
     auto one = grade_attempt(courses, part, attempts[number - 1]);
     if (!one) return fail(one.error());
+    if (lacks_show_me(record) && integrity_of(part, attempts[number - 1]) != Integrity::Intact)
+      refuse_edited("The record was edited: a `show me` was removed from it.", *one);
     if (credit == AnswerCredit::Any) one->credit_wrong_answers();
     if (number < attempts.size()) one->task.attempt = number;
     if (best) add_earlier(*one, *best);
@@ -451,9 +457,6 @@ Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRe
   if (courses.default_starts().lab().keeps_first_answers()) {
     for (std::size_t i = 0; i < best->questions.size(); ++i)
       best->questions[i] = best_first_answer(attempts, grades, i).value_or(best->questions[i]);
-  }
-  if (lacks_show_me(record)) {
-    refuse_edited("The record was edited: a `show me` was removed from it.", *best);
   }
   return *std::move(best);
 }
@@ -586,7 +589,9 @@ Result<Grade> grade(LabProgress course, const LabRecord& record, AnswerCredit cr
     }
     auto one = grade_parts(TaskStarts(std::move(*lab)), record.of_edition(edition), credit);
     if (!one) return one;
-    if (!best || one->points() * best->max_points() > best->points() * one->max_points())
+    const bool is_tied = best && one->points() == best->points() && one->points() > 0;
+    if (!best || one->points() > best->points() ||
+        (is_tied && one->max_points() < best->max_points()))
       best = std::move(*one);
   }
   if (!best) return fail(*missing);

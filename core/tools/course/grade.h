@@ -48,7 +48,7 @@ struct Grade {
 
 // Replays each attempt in the variant that the record names, or else in the course's, and in its own edition of the
 // lab.
-// Of several editions, the one with the best share of its points counts. Errors: the lab's script fails.
+// Of several editions, the one with the most points counts. Errors: the lab's script fails.
 Result<Grade> grade(LabProgress course, const LabRecord& record);
 // The same in one edition, reusing the parts that `starts` has played.
 // requires: `record` has only attempts of that edition

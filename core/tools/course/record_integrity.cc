@@ -124,7 +124,9 @@ std::vector<std::string> integrity_remarks(std::size_t part, const PartRecord& r
     return integrity_of(part, one) == Integrity::Edited;
   };
   if (lacks_show_me(record)) {
-    out.emplace_back("the record was edited to remove `show me`, so the part earns no points.");
+    out.emplace_back(
+        "the record was edited to remove `show me`, so only attempts that match their checksum "
+        "earn points.");
   } else if (std::ranges::any_of(record.attempts, is_edited)) {
     out.emplace_back(
         "the record was edited: an attempt does not match its checksum and earns no points.");

@@ -188,6 +188,36 @@ TEST_F(Combining, AnEditedCopyDoesNotReplaceTheAttempt) {
   EXPECT_EQ(grade_of(both(intact, intact + "step\n")).points(), 1U);
 }
 
+TEST_F(Combining, ACopyWithoutItsShowMeTakesNothingFromAnotherAttempt) {
+  attempt("own.record", {"put hello world"});
+  attempt("other.json", {"step", "show me"});
+  std::string edited = bytes("other.json");
+  edited.replace(edited.find("show me"), 7, "step");
+  ASSERT_TRUE(lacks_show_me(LabRecord::read("edited", edited, "first-watch")->part(0)));
+  EXPECT_EQ(grade_of(both(bytes("own.record"), edited)).points(), 1U);
+}
+
+TEST_F(Combining, WorkInAnotherEditionLowersNoPoints) {
+  std::vector<std::string> records;
+  for (const auto& folder : platform::names_in(kOldRecords)) {
+    for (const auto& name : platform::names_in(kOldRecords + folder)) {
+      const std::string old = *platform::read_file(text("{}{}/{}", kOldRecords, folder, name));
+      const auto own = combine_stored({{.name = name, .bytes = old, .is_own = true}}, "7");
+      if (own && own->labs.contains("first-watch"))
+        records.push_back(to_json(only_lab(*own, "first-watch")));
+    }
+  }
+  ASSERT_GE(records.size(), 3U);
+  std::vector<std::size_t> points(records.size());
+  std::ranges::transform(records, points.begin(), [](auto& one) { return grade_of(one).points(); });
+  for (std::size_t one = 0; one < records.size(); ++one) {
+    for (std::size_t other = 0; other < one; ++other) {
+      EXPECT_GE(grade_of(both(records[one], records[other])).points(),
+                std::max(points[one], points[other]));
+    }
+  }
+}
+
 TEST_F(Combining, AnotherStudentsRecordIsRefusedAndNothingIsWritten) {
   for (const std::string name : {"anna", "ben"}) {
     LabRecord record = open(name);

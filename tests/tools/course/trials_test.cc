@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "course/grade.h"
 #include "course/student_invariants.h"
 #include "script/console/syntax/parser.h"
 #include "source_dir.h"
@@ -75,6 +76,18 @@ TEST(MutantTrials, AWeakInvariantCatchesOnlyOneOfTheFaultyRuns) {
       "always once: all w in watches: w.events == 0 or "
       "w.events <= max(w.revisions) - min(w.revisions) + 1";
   EXPECT_EQ(score(1, weak), (Score{.caught = 1, .accused = 0}));
+}
+
+TEST(MutantTrials, AWorseInvariantTakesNoPointsAway) {
+  const LabProgress lab = *LabProgress::open(kFuzzLab);
+  LabRecord record;
+  record.begin(0, "", lab.edition());
+  record.add("always same: all m: hashkv(m)@(m.rev) == hashkv(leader)@(m.rev)");
+  const std::size_t earned = grade(lab, record)->points();
+  ASSERT_GE(earned, 2U);
+  record.add("always hasty: all m: m.rev == leader.rev");
+  record.add("forget same");
+  EXPECT_EQ(grade(lab, record)->points(), earned);
 }
 
 TEST(MutantTrials, TheScoreCountsDetectionsAndFalseAlarms) {

@@ -47,6 +47,13 @@ def test_an_absent_student_has_no_points_of_the_same_total(export):
     assert absent[2:4] == ["0", present[3]]
 
 
+@pytest.mark.parametrize(("kind", "grade"), [("moodle", 2), ("canvas", 5)])
+def test_every_student_on_the_roster_has_a_row(export, kind, grade):
+    rows = export(kind, STUDENTS, "Ben Jones.record")[-3:]
+    assert sorted(row[grade] for row in rows) == ["", "", "1"]
+    assert "Alex Kim has no grade" in export.told
+
+
 def test_a_download_from_blackboard_is_matched_by_user_names(export):
     files = [f"Lab_1_{user}_attempt_2026-10-01-10-00-00_my_lab.record" for user in ("asmith", "b_jones")]
     rows = export("csv", "Last Name,First Name,Username,Student ID\nSmith,Anna,asmith,7001\nJones,Bob,b_jones,7002\n", *files)
@@ -87,7 +94,7 @@ def test_an_id_outranks_a_name(export, name, typed, student):
     ],
 )
 def test_a_submission_that_contradicts_the_roster_is_nobodys_until_the_teacher_decides(export, name, typed):
-    assert export("moodle", STUDENTS, (f"{name}.record", typed)) == []
+    assert {row[2] for row in export("moodle", STUDENTS, (f"{name}.record", typed))} == {""}
     assert export("canvas", STUDENTS)[1:] == []
     row = export("csv", STUDENTS)[0]
     assert row[:2] == [name, ""]

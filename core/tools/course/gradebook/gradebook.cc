@@ -63,6 +63,15 @@ std::string name_cell(const CohortRow& row) {
   return exporter::csv_cell(without_backslashes(row.name, "/"));
 }
 
+// A student who could not be graded gets a row without a grade. Moodle still imports its comment.
+std::string grade_cell(const CohortRow& row) {
+  return row.error.empty() ? std::to_string(row.points()) : "";
+}
+
+void warn_of_no_grade(const CohortRow& row, Gradebook& book) {
+  if (!row.error.empty()) book.warnings.push_back(text("{} has no grade: {}", row.name, row.error));
+}
+
 // An import would give one person the points of whichever of these rows comes last.
 bool is_shared_id(const std::vector<CohortRow>& rows, const std::string& student) {
   const std::string id = folded_id(student);
@@ -91,9 +100,7 @@ Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector
       out.left_out.push_back(row.name + ": the file names contain no Moodle participant ID");
       continue;
     }
-    // An empty grade still imports the comment, and keeps any earlier points.
-    const std::string points = row.error.empty() ? std::to_string(row.points()) : "";
-    out.csv += exporter::csv_line({"Participant " + owners[i].id, name_cell(row), points,
+    out.csv += exporter::csv_line({"Participant " + owners[i].id, name_cell(row), grade_cell(row),
                                    std::to_string(max_points(rows)), "-",
                                    exporter::csv_cell(comment_of(row))});
   }
@@ -117,7 +124,7 @@ Gradebook moodle_by_student(std::vector<CohortRow> rows, const std::vector<Owner
     const CohortRow& row = rows[i];
     if (withholds(out, row, owners[i])) continue;
     const bool is_known = by_mail ? is_mail(row.student) : is_number(row.student);
-    if (!row.error.empty()) {
+    if (!row.error.empty() && !is_known) {
       out.left_out.push_back(text("{}: {}", row.name, row.error));
     } else if (!is_known) {
       out.left_out.push_back(text("{}: the record has no {}", row.name,
@@ -126,8 +133,9 @@ Gradebook moodle_by_student(std::vector<CohortRow> rows, const std::vector<Owner
       out.left_out.push_back(shared_id_reason(row));
     } else {
       out.csv += exporter::csv_line({exporter::csv_cell(row.student), name_cell(row),
-                                     std::to_string(row.points()), std::to_string(max_points(rows)),
+                                     grade_cell(row), std::to_string(max_points(rows)),
                                      exporter::csv_cell(comment_of(row))});
+      warn_of_no_grade(row, out);
     }
   }
   return out;
@@ -142,8 +150,7 @@ std::string canvas_line(const CohortRow& row, const std::string& id, const std::
     return one.empty() ? one : exporter::csv_cell(one);
   };
   return exporter::csv_line({exporter::csv_cell(row.name), id, cell(ids.number),
-                             cell(ids.login.empty() ? ids.mail : ids.login), "",
-                             std::to_string(row.points())});
+                             cell(ids.login.empty() ? ids.mail : ids.login), "", grade_cell(row)});
 }
 
 }  // namespace
@@ -180,11 +187,11 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const CohortRow& row = rows[i];
     if (withholds(out, row, owners[i])) continue;
-    if (!row.error.empty()) {
+    const std::string id = owners[i].platform == Platform::Canvas ? owners[i].id : "";
+    if (!row.error.empty() && id.empty() && row.student.empty()) {
       out.left_out.push_back(text("{}: {}", row.name, row.error));
       continue;
     }
-    const std::string id = owners[i].platform == Platform::Canvas ? owners[i].id : "";
     const bool is_shared = is_shared_id(rows, row.student);
     if (id.empty() && is_shared) {
       out.left_out.push_back(shared_id_reason(row));
@@ -196,6 +203,7 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
           row.name + ": the row has no Canvas ID, student number or e-mail address, only a name");
     }
     out.csv += canvas_line(row, id, student, owners[i].listed);
+    warn_of_no_grade(row, out);
   }
   warn_of_other_totals(rows, out);
   return out;

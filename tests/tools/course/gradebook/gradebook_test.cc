@@ -347,9 +347,10 @@ TEST(Gradebook, ForOtherSubmissionsUsesOneIdentifierColumn) {
   const Gradebook book = moodle_gradebook(rows, owners);
   EXPECT_EQ(book.csv,
             "Email address,Full name,Grade,Maximum Grade,Feedback comments\r\n"
-            "\"anna@example.org\",\"anna\",2,3,\"Part 1: 2 of 3<br>It is not so.\"\r\n");
+            "\"anna@example.org\",\"anna\",2,3,\"Part 1: 2 of 3<br>It is not so.\"\r\n"
+            "\"c@example.org\",\"carla\",,3,\"its record can't be read<br>Part 1: 1 of 3<br>It is "
+            "not so.\"\r\n");
   EXPECT_EQ(book.left_out, (std::vector<std::string>{"ben: the record has no e-mail address",
-                                                     "carla: its record can't be read",
                                                      "dora: the record has no e-mail address"}));
   rows[0].student = "4710";
   rows[2] = row("carla", "4712", 1, "");

@@ -137,18 +137,23 @@ class ProgramStore {
    * @param {Record<string, string>} files
    */
   static async checkSyntax(files) {
+    const addressOf = (/** @type {string} */ script) => URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
     for (const [name, text] of Object.entries(files).filter(([one]) => /\.c?js$/.test(one))) {
-      const address = URL.createObjectURL(new Blob([`postMessage(0); (function () {${text.replace(/^#!/, '//')}\n})`], { type: 'text/javascript' }));
+      const code = addressOf(`postMessage(0); (function () {${text.replace(/^#!/, '//')}\n})`);
+      // Firefox describes an error in an imported script, but not one in the worker's own.
+      const address = addressOf(`importScripts(${JSON.stringify(code)})`);
       const worker = new Worker(address);
       await new Promise((resolve, reject) => {
         worker.onmessage = resolve;
         worker.onerror = (event) => {
           event.preventDefault();
-          reject(new Error(`${event.message.replace('Uncaught ', '')} (${name}:${event.lineno})`));
+          // The page's policy may forbid this worker. Grading then reports the error, without its line.
+          if (!event.message) resolve(null);
+          else reject(new Error(`${event.message.replace(/^Uncaught |Failed to execute .*?: /g, '')} (${name}:${event.lineno})`));
         };
       }).finally(() => {
         worker.terminate();
-        URL.revokeObjectURL(address);
+        for (const one of [address, code]) URL.revokeObjectURL(one);
       });
     }
   }

@@ -163,6 +163,22 @@ def test_a_page_says_which_marks_it_leaves_out(planted):
     assert "leaves out 1 mark of other branches" in said
 
 
+def test_pixels_do_not_depend_on_real_data_or_a_password(orrery, tmp_path):
+    """A PNG cannot be searched, so two runs that differ only in their secrets must give the same one."""
+    if "ORRERY_GUI" not in os.environ:
+        pytest.skip("the window is not built")
+    pictures = {}
+    for secret in ["marker-first", "marker-other"]:
+        lines = ["cluster 1", "settle", f"put {secret} {secret}", f"user add root:{secret}", "run 1s", "stop n1"]
+        orrery("console", typed="\n".join([*lines, f"eject n1 {secret}/real.etcd\n"]))
+        runner("ORRERY", tmp_path / secret)("console", typed=f"open real.etcd\nrun 3s\nget {secret}\nsave run.orrery\n")
+        for more in [(), ("--real-data",)]:
+            runner("ORRERY_GUI", tmp_path / secret)("run.orrery", "--view", "debugger", "--render", "picture.png", *more)
+            pictures[secret, bool(more)] = (tmp_path / secret / "picture.png").read_bytes()
+    assert pictures["marker-first", False] == pictures["marker-other", False]
+    assert pictures["marker-first", True] != pictures["marker-other", True]
+
+
 def script_in(report):
     return report.split("```")[-2]
 

@@ -27,7 +27,6 @@ struct GuardedCall {
 
 constexpr auto kRawWriters = std::to_array<Permit>({
     {"core/tools/platform", "it is the gate"},
-    {"core/tools/api/cluster.cc", "the library's users do not link the platform"},
     {"core/debugger/code_outline/add_probes.cc", "a step of the build"},
 });
 
@@ -57,6 +56,7 @@ constexpr auto kConsentGivers = std::to_array<Permit>({
 constexpr auto kAnonymizers = std::to_array<Permit>({
     {"core/tools/session/shared_run.cc", "it is the gate"},
     {"core/tools/real_etcd/confirm/summary.cc", "it quotes a script, and has no run"},
+    {"core/tools/cli/confirm/confirm.cc", "it translates a script to Go, and has no run"},
 });
 
 constexpr auto kRunWriters = std::to_array<Permit>({
@@ -64,6 +64,7 @@ constexpr auto kRunWriters = std::to_array<Permit>({
     {"core/tools/session/shared_page.cc", "it takes a SharedRun"},
     {"core/tools/session/why_report.cc", "it takes a SharedRun"},
     {"core/tools/course/gradebook/feedback.cc", "it makes a SharedRun"},
+    {"core/tools/session/shared_export.cc", "it takes a SharedRun"},
     {"gui/browser/core/marks_json.cc", "it takes a SharedRun"},
 });
 
@@ -83,7 +84,7 @@ const auto kGuardedCppCalls = std::to_array<GuardedCall>({
     {R"(\bOwnedFolder\b)", "write through an OutputFile or an OutputFolder", kFolderOwners},
     {R"(\.is_(given|same_run) = )", "pass on the consent that the user has given", kConsentGivers},
     {R"(\banonymize::)", "use session/shared_run.h", kAnonymizers},
-    {R"(\b(embed_run|to_markdown)\()", "write it from a SharedRun", kRunWriters},
+    {R"(\b(embed_run|to_markdown|write_run)\()", "write it from a SharedRun", kRunWriters},
 });
 
 // QImage::save() and QFile::open() look like harmless calls of other classes, so these hold only in the window.
@@ -97,7 +98,19 @@ constexpr auto kPythonWriters = std::to_array<Permit>({
     {"labs/projects/submission.py", "files of the working copy that git restores"},
     {"core/tools/cli/own_raft", "the temporary folder of `orrery debug`"},
     {"gui/browser", "the site's build folder, and Pyodide's files in memory"},
-    {"gui/classroom", "the class's folder and temporary ones; no option names another output"},
+    {"gui/classroom/kept.py", "it replaces and appends to the files of the class's folder"},
+    {"gui/classroom/start.py", "the lock of the class's folder"},
+    {"gui/classroom/classroom.py", "the broadcast in the class's folder"},
+    {"gui/classroom/members.py", "the members' programs that the server has built"},
+    {"gui/classroom/checks.py", "the modules that the server has built"},
+    {"gui/classroom/earlier_release.py", "it puts a seat's damaged or migrated files aside"},
+    {"gui/classroom/notebook.py", "it puts a seat's damaged journal aside"},
+    {"gui/classroom/desk.py", "a window's log"},
+    {"gui/classroom/display.py", "a window's socket, cookie and log"},
+    {"gui/classroom/windows.py", "the windows' temporary folder, and the teacher's run in a seat"},
+    {"gui/classroom/portfolio.py", "a temporary folder for the grader"},
+    {"gui/classroom/results.py", "the same, and the scores that it has computed"},
+    {"gui/classroom/export_work.py", "the temporary folder of a download"},
     {"core/cmake", "steps of the build"},
 });
 

@@ -127,7 +127,7 @@ std::string without_secrets(Pseudonyms& pseudonyms, const std::string& line) {
   return other == command->body ? line : script::to_text(other);
 }
 
-std::string without_secrets(const script::Script& script) {
+script::Script with_stand_ins(const script::Script& script) {
   Pseudonyms pseudonyms(Pseudonyms::Scope::Secrets);
   pseudonyms.settle();
   script::Script out = script;
@@ -143,7 +143,7 @@ std::string without_secrets(const script::Script& script) {
     for (const script::Command& command : block.commands)
       block.source.push_back(script::to_text(command.body));
   }
-  return script::to_text(out);
+  return out;
 }
 
 std::string anonymized_question(const Pseudonyms& pseudonyms, const std::string& words) {

@@ -17,8 +17,8 @@ Result<std::string> anonymized_call(Pseudonyms& pseudonyms, const std::string& l
 Result<std::string> anonymized_line(Pseudonyms& pseudonyms, const std::string& line);
 // Replaces only the passwords and hashes of a line, or of a comment.
 std::string without_secrets(Pseudonyms& pseudonyms, const std::string& line);
-// The text of a script with stand-ins for its passwords. Blocks without a password stay as they are.
-std::string without_secrets(const script::Script& script);
+// A script with stand-ins for its passwords. Blocks without a password stay as they are.
+script::Script with_stand_ins(const script::Script& script);
 // The words after `why`, in which a key may stand without quotes. requires: the pseudonyms are settled
 std::string anonymized_question(const Pseudonyms& pseudonyms, const std::string& words);
 

@@ -18,9 +18,9 @@ struct Format {
   std::string_view name;         // "shiviz"
   std::string_view ending;       // the file extension, such as "log"
   std::string_view description;  // a one-line description for help texts
-  // Returns nothing if canceled.
-  std::optional<std::string> (*write)(const sim::Timeline& timeline,
-                                      const ProgressCallback& progress_callback) = nullptr;
+  // Returns nothing if canceled. The front ends call it through session/shared_export.h.
+  std::optional<std::string> (*write_run)(const sim::Timeline& timeline,
+                                          const ProgressCallback& progress_callback) = nullptr;
 };
 
 std::span<const Format> formats();

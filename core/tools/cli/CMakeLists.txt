@@ -18,7 +18,7 @@ orrery_library(cli
 set_source_files_properties(unoptimized_notice.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
   COMPILE_DEFINITIONS ORRERY_IS_FAST=$<BOOL:${ORRERY_FAST}>)
 
-orrery_library(cli_confirm SOURCES confirm/confirm.cc USES base platform net_client bug_catalog confirm course)
+orrery_library(cli_confirm SOURCES confirm/confirm.cc USES base anonymize platform net_client bug_catalog confirm course)
 
 orrery_library(cli_own_raft
   SOURCES own_raft/debug.cc own_raft/debuggers.cc own_raft/handler_line.cc own_raft/recorded_events.cc own_raft/rerun.cc

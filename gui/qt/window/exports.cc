@@ -21,6 +21,7 @@
 #include "gui/session/figure/slide_export.h"
 #include "gui/session/scenario_panels.h"
 #include "session/file_session.h"
+#include "session/shared_export.h"
 #include "session/shared_page.h"
 #include "session/web_app_file.h"
 
@@ -174,13 +175,12 @@ void Exports::export_to(const QString& file, const exporter::Format& format) {
   // A table is for working with the user's own data, so it keeps that.
   const auto run = session_->files().share(course::SharedData::All);
   if (!run) return refuse_export(run.error(), course::SharedData::All, {});
-  if (const auto possible = exporter::check_exportable(format, run->timeline()); !possible)
-    return notices_->complain(possible.error());
-  std::optional<std::string> bytes;
+  Result<std::string> bytes;
   session_->work(phrase("Exporting the run."), [&](const ProgressCallback& progress_callback) {
-    bytes = format.write(run->timeline(), progress_callback);
+    bytes = course::exported(*run, format, progress_callback);
   });
-  if (bytes) write_out(file, *bytes, run->write_options());
+  if (!bytes) return refuse_export(bytes.error(), course::SharedData::All, {});
+  write_out(file, *bytes, run->write_options());
 }
 
 void Exports::copy_run(course::SharedData data) {

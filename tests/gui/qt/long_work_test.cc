@@ -54,16 +54,16 @@ TEST(LongWork, EveryLongExportReportsProgressRegularlyAndCanBeCanceled) {
   for (const exporter::Format& format : exporter::formats()) {
     SCOPED_TRACE(format.name);
     Waiter waiter;
-    const auto whole = format.write(session.timeline(), waiter.progress_callback());
+    const auto whole = format.write_run(session.timeline(), waiter.progress_callback());
     ASSERT_TRUE(whole);
     if (format.name == "members") continue;
     EXPECT_GT(waiter.callback_count, kOfTheWorld.contains(format.name) ? 0U : steps / 110);
     EXPECT_LE(waiter.longest, 500U);
 
     Waiter hasty{.until = 1};
-    EXPECT_FALSE(format.write(session.timeline(), hasty.progress_callback()))
+    EXPECT_FALSE(format.write_run(session.timeline(), hasty.progress_callback()))
         << "nobody waited for it";
-    EXPECT_EQ(format.write(session.timeline(), {}), whole);
+    EXPECT_EQ(format.write_run(session.timeline(), {}), whole);
   }
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 #include <thread>
 
+#include "anonymize/anonymize_command.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/print.h"
@@ -263,8 +264,7 @@ int conclude(const ConfirmOptions& options, const real_etcd::ConfirmPlan& plan,
 }
 
 // The test is made before the first run, so that a script that cannot be exported is refused at once.
-Result<RequestedGoTest> go_test_for(const ConfirmOptions& options,
-                                    const real_etcd::ConfirmPlan& plan) {
+Result<RequestedGoTest> go_test_for(const ConfirmOptions& options, const script::Script& script) {
   if (options.go_test.empty()) return RequestedGoTest();
   if (!options.go_test.ends_with("_test.go")) {
     return fail(
@@ -273,7 +273,10 @@ Result<RequestedGoTest> go_test_for(const ConfirmOptions& options,
   }
   const auto file = platform::OutputFile::named(options.go_test, "_test.go", {}, {options.file});
   if (!file) return fail(file.error());
-  return real_etcd::go_test_of(plan, options.file, options.go_test)
+  // The test is for etcd's repository, so it has stand-ins for the script's passwords.
+  const auto plan = real_etcd::plan_of(anonymize::with_stand_ins(script));
+  if (!plan) return fail(plan.error());
+  return real_etcd::go_test_of(*plan, options.file, options.go_test)
       .transform([&](const auto& source) { return RequestedGoTest{*file, source}; });
 }
 
@@ -282,7 +285,7 @@ int confirm_script(const ConfirmOptions& options) {
   if (!script) return stopped(script.error());
   auto first = real_etcd::plan_of(*script);
   if (!first) return status_of_error(first.error());
-  const auto go_test = go_test_for(options, *first);
+  const auto go_test = go_test_for(options, *script);
   if (!go_test) return stopped(go_test.error());
   const auto ports = real_etcd::port_ranges_for(options.ports, job_count(options), first->members);
   if (!ports) return stopped(ports.error());

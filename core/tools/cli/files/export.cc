@@ -12,6 +12,7 @@
 #include "session/file_session.h"
 #include "session/script_narration.h"
 #include "session/script_player.h"
+#include "session/shared_export.h"
 #include "session/shared_run.h"
 
 namespace orrery::cli {
@@ -90,15 +91,13 @@ int export_run(const ExportOptions& options) {
   // A table is for working with the user's own data, so it keeps that.
   const auto shared = course::SharedRun::of(run->session, {.data = course::SharedData::All});
   if (!shared) return stopped(shared.error());
-  const sim::Timeline& timeline = shared->timeline();
-  if (const auto possible = exporter::check_exportable(*format, timeline); !possible)
-    return stopped(possible.error());
-  const std::string written = format->write(timeline, {}).value_or("");
+  const auto written = course::exported(*shared, *format);
+  if (!written) return stopped(written.error());
   if (options.to.empty()) {
-    out(written);
+    out(*written);
     return run->status;
   }
-  const auto done = output->write(written, shared->write_options());
+  const auto done = output->write(*written, shared->write_options());
   return done ? run->status : stopped(done.error());
 }
 

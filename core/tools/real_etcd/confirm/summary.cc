@@ -182,7 +182,8 @@ std::string summary_markdown(const script::Script& script, const ConfirmPlan& pl
     const std::vector<std::string> flags(argv.begin() + 1, argv.end());
     page += list_section(text("etcd {} with `{}`", series.version, joined(flags, " ")), runs);
   }
-  return page + text("### Script\n\n````\n{}````\n", anonymize::without_secrets(script));
+  return page +
+         text("### Script\n\n````\n{}````\n", script::to_text(anonymize::with_stand_ins(script)));
 }
 
 }  // namespace orrery::real_etcd

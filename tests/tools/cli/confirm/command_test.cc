@@ -7,6 +7,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
@@ -269,6 +270,17 @@ TEST_F(ConfirmCommand, AnUnconfirmedScriptIsNotExported) {
   EXPECT_EQ(result.status, 1) << result.output;
   EXPECT_THAT(result.output, ::testing::HasSubstr("a_test.go was not written"));
   EXPECT_EQ(read("a_test.go"), "");
+}
+
+TEST_F(ConfirmCommand, AnExportedTestHasNoPassword) {
+  const auto result = run_on_orrery(
+      "cluster 1\nuser add root:MarkerPassw0rd\nrole add root\nuser grant-role root root\n"
+      "auth enable\nput a 1 --user=root:MarkerPassw0rd\nexpect c1.error == \"\"\n",
+      "--go-test a_test.go");
+
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_THAT(read("a_test.go"), ::testing::HasSubstr("UserAdd"));
+  EXPECT_THAT(read("a_test.go"), ::testing::Not(::testing::HasSubstr("MarkerPassw0rd")));
 }
 
 TEST_F(ConfirmCommand, AnIssueNumberSelectsItsScriptAndTheReleasesThatConfirmedIt) {

@@ -1,6 +1,7 @@
 """Types text that is not ASCII on a real terminal and into a pipe. The window and the web app get the same table."""
 
 import contextlib
+import json
 import os
 import pty
 import re
@@ -120,3 +121,11 @@ def test_an_answer_with_wide_digits_earns_its_point(orrery):
     wide = "".join(chr(ord(digit) + 0xFEE0) for digit in right)
     orrery("lab", 5, "--record", "wide.json", typed=f"answer {wide}\n")
     assert "Part 1: 1 of" in orrery("grade", 5, "wide.json", status=1)
+
+
+@pytest.mark.parametrize("value", ["{no json}", '{"a":' * 50_000 + "1" + "}" * 50_000], ids=["braces", "deep"])
+def test_a_value_in_braces_stays_text_in_json_output(orrery, tmp_path, value):
+    (tmp_path / "s.crank").write_text(f"put k '{value}'\nget k\nget k -w json\n")
+    _, plain, as_json, _ = map(json.loads, orrery("play", "s.crank", "--json").splitlines())
+    assert plain["output"] == ["k", value]
+    assert as_json["responses"][0]["count"] == 1

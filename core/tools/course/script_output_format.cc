@@ -1,8 +1,9 @@
 #include "course/script_output_format.h"
 
 #include <algorithm>
+#include <map>
 
-#include "base/json_string.h"
+#include "base/json.h"
 #include "base/strings/wide_text.h"
 #include "base/text.h"
 #include "course/lab_parts.h"
@@ -48,14 +49,17 @@ std::string lines_painted(std::string_view lines, std::string_view code, std::st
   return out;
 }
 
-// An empty list is left out.
-std::string list_field(std::string_view name, const std::vector<std::string>& items) {
-  return items.empty() ? "" : text(R"(,"{}":[{}])", name, joined(items, ","));
-}
-
-// What clients print may be any bytes.
-std::string json_of(std::string_view printed) {
-  return json_string(valid_utf8(printed));
+// A line that only looks like a JSON object is a user's value. So is one that nests too deeply to be written again.
+std::optional<nlohmann::ordered_json> printed_object(const std::string& line) {
+  constexpr int kDeepest = 200;
+  if (!line.starts_with('{')) return std::nullopt;
+  int deepest = 0;
+  const auto measure = [&](int depth, auto /*event*/, auto& /*value*/) {
+    deepest = std::max(deepest, depth);
+    return deepest <= kDeepest;
+  };
+  auto out = nlohmann::ordered_json::parse(line, measure, false);
+  return out.is_object() && deepest <= kDeepest ? std::optional(std::move(out)) : std::nullopt;
 }
 
 // The hanging indent: the description's column in a help line, or else a little after the first word.
@@ -168,30 +172,28 @@ std::string answer_text(const script::Ask& ask, const std::optional<std::string>
 }
 
 std::string json_line(const LabScene& scene, const sim::World& world) {
-  std::vector<std::string> output;
-  std::vector<std::string> json;
-  std::vector<std::string> errors;
-  std::vector<std::string> notes;
+  using Ordered = nlohmann::ordered_json;
+  std::map<std::string_view, Ordered> lists;
   for (const script::Piece& piece : scene.outcome.pieces) {
     for (const script::SourceLine& line : script::lines_of("", piece.text)) {
-      const bool is_object = line.text.starts_with('{') && line.text.ends_with('}');
-      if (piece.kind == script::Piece::Kind::Error) {
-        errors.push_back(json_of(line.text));
-      } else if (piece.kind != script::Piece::Kind::Output) {
-        notes.push_back(json_of(line.text));
-      } else if (is_object) {
-        json.push_back(line.text);
+      if (piece.kind != script::Piece::Kind::Output) {
+        lists[piece.kind == script::Piece::Kind::Error ? "errors" : "notes"].push_back(line.text);
+      } else if (auto response = printed_object(line.text)) {
+        lists["responses"].push_back(*std::move(response));
       } else {
-        output.push_back(json_of(line.text));
+        lists["output"].push_back(line.text);
       }
     }
   }
-  std::string out =
-      text(R"({{"line":{},"command":{})", scene.command.place.line, json_of(scene.line));
-  out += list_field("output", output) + list_field("responses", json) +
-         list_field("errors", errors) + list_field("notes", notes);
-  if (scene.outcome.error) out += ",\"error\":" + json_of(scene.outcome.error->detail);
-  return out + text(",\"step\":{},\"clock_ns\":{}}}\n", world.steps(), world.now().value());
+  Ordered out = {{"line", scene.command.place.line}, {"command", scene.line}};
+  for (const char* name : {"output", "responses", "errors", "notes"}) {
+    if (lists.contains(name)) out[name] = std::move(lists[name]);
+  }
+  if (scene.outcome.error) out["error"] = scene.outcome.error->detail;
+  out["step"] = world.steps();
+  out["clock_ns"] = world.now().value();
+  // What clients print may be any bytes.
+  return out.dump(-1, ' ', false, Ordered::error_handler_t::replace) + "\n";
 }
 
 bool is_silent(const script::CommandBody& body) {

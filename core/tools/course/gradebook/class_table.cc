@@ -231,26 +231,33 @@ CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) 
 }
 
 std::string to_line(const CohortRow& row) {
-  const auto json_quoted = [](std::string_view bytes) { return json_string(valid_utf8(bytes)); };
-  std::string out = text(R"({{"name":{},"student":{},"trouble":{},"notes":{},"parts":{})",
-                         json_quoted(row.name), json_quoted(row.student), json_quoted(row.error),
-                         json_quoted(row.notes), row.parts.size());
+  Json out = {{"name", row.name},      {"student", row.student},    {"trouble", row.error},
+              {"notes", row.notes},    {"parts", row.parts.size()}, {"code", row.code},
+              {"edition", row.edition}};
   for (std::size_t i = 0; i < row.parts.size(); ++i) {
     const CohortPart& part = row.parts[i];
-    out += text(R"(,"{0} points":{1},"{0} most":{2},"{0} tried":{3},"{0} hints":{4})", i,
-                part.points, part.max_points, part.tried, part.hints);
-    out += text(R"(,"{0} lost":{1},"{0} typed":{2},"{0} function":{3})", i, json_quoted(part.lost),
-                json_quoted(part.typed), json_quoted(part.function));
-    out += text(R"(,"{} predictions":{})", i, json_text(json_of_predictions(part.predictions)));
-    out += text(R"(,"{} checks":{})", i, part.checks.size());
+    const auto set = [&](std::string_view field, Json value) {
+      out[text("{} {}", i, field)] = std::move(value);
+    };
+    set("points", part.points);
+    set("most", part.max_points);
+    set("tried", part.tried);
+    set("hints", part.hints);
+    set("lost", part.lost);
+    set("typed", part.typed);
+    set("function", part.function);
+    set("predictions", json_of_predictions(part.predictions));
+    set("checks", part.checks.size());
     for (std::size_t at = 0; at < part.checks.size(); ++at) {
       const CohortCheck& one = part.checks[at];
-      out += text(R"(,"{0} name":{1},"{0} points":{2},"{0} most":{3},"{0} why":{4})",
-                  text("{}.{}", i, at), json_quoted(one.name), one.points, one.max_points,
-                  json_quoted(one.why));
+      const auto key = [&](std::string_view field) { return text("{}.{} {}", i, at, field); };
+      out[key("name")] = one.name;
+      out[key("points")] = one.points;
+      out[key("most")] = one.max_points;
+      out[key("why")] = one.why;
     }
   }
-  return out + text(R"(,"code":{},"edition":{}}})", json_quoted(row.code), row.edition) + "\n";
+  return json_text(out) + "\n";
 }
 
 std::optional<CohortRow> row_in(std::string_view line) {

@@ -79,12 +79,14 @@ def recorded_run(_orrery, release, folder):
             call("auth/role/add", name="root")
             call("auth/user/grant", user="root", role="root")
             call("auth/enable")
-            call("kv/put", call("auth/authenticate", name="root", password=PASSWORD)["token"], key=real, value=real)
+            token = call("auth/authenticate", name="root", password=PASSWORD)["token"]
+            call("kv/put", token, key=real, value=real)
             with contextlib.suppress(urllib.error.HTTPError):
                 call("kv/range", f"{TOKEN}.1", key=real)
         finally:
             server.terminate()
-    return ["load real.orrery"], [PASSWORD, TOKEN, REAL, ASIDE]
+    token_seed = re.search(r"token-seed (\d+)", (folder / "real.orrery").read_text())[1]
+    return ["load real.orrery"], [PASSWORD, TOKEN, token.partition(".")[0], token_seed, REAL, ASIDE]
 
 
 def opened_run(orrery, release):

@@ -102,6 +102,8 @@ struct UserSettings {
   bool jwt_tokens = false;       // issue JWTs instead of simple tokens
   std::int64_t bcrypt_cost = 4;  // etcd: 10
   std::int64_t jwt_ttl = 300;    // units: seconds
+  // A server for real clients sets this secret, so that its simple tokens do not follow from the run's seed.
+  std::uint64_t token_seed = 0;
 
   friend bool operator==(const UserSettings&, const UserSettings&) = default;
 };
@@ -189,6 +191,7 @@ void Settings::fields(F&& f) const {
   set("flips_pre_vote", raft.flips_pre_vote, false);
   if (raft.pre_vote) f("pre_vote", *raft.pre_vote);
   set("jwt_ttl", users.jwt_ttl, UserSettings().jwt_ttl);
+  set("token_seed", users.token_seed, std::uint64_t{0});
   set("max_append_entries", raft.max_append_entries, std::uint64_t{0});
   visit_model_fields(f, legacy, members.others_outside, leases.keeps_checkpoints);
 }

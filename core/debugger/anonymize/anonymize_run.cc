@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -20,21 +21,60 @@
 namespace orrery::anonymize {
 namespace {
 
+// Without the secret from which a real server's tokens follow.
+sim::WorldConfig without_token_seeds(sim::WorldConfig config) {
+  config.settings.users.token_seed = 0;
+  for (sim::WorldConfig& one : config.worlds) one.settings.users.token_seed = 0;
+  return config;
+}
+
+bool has_token_seeds(const sim::Timeline& timeline) {
+  return without_token_seeds(timeline.config()) != timeline.config();
+}
+
+// Adds the simple tokens that the members know. Called after each step, because a member forgets them when it crashes.
+void add_tokens(const sim::World& world, std::set<std::string>& tokens) {
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    for (const auto& [token, row] : memory->auth.tokens().rows()) tokens.insert(token);
+  }
+}
+
+// The tokens that follow from the run's secret. The copy issues other ones in their place.
+Result<std::set<std::string>> secret_tokens(const sim::Timeline& timeline) {
+  std::set<std::string> out;
+  if (!has_token_seeds(timeline)) return out;
+  sim::Timeline again(timeline.config());
+  for (std::size_t at = 1; at <= timeline.branches()[timeline.branch()].length(); ++at) {
+    if (const auto done = again.perform(timeline.action_before(at)); !done)
+      return fail(done.error());
+    add_tokens(again.world(), out);
+  }
+  return out;
+}
+
 // The world in which an action of the copy will be performed, and the tokens that its members have issued.
 class AnonymizedWorld {
  public:
-  explicit AnonymizedWorld(const sim::Timeline& copy) : copy_(copy) {}
+  AnonymizedWorld(const sim::Timeline& copy, std::set<std::string> secret_tokens)
+      : copy_(copy), secret_(std::move(secret_tokens)) {}
 
   const sim::World& world() const { return copy_.world(); }
 
-  // Called after each step, because a member forgets its tokens when it crashes.
   void note_tokens() {
     for (const server::VolatileState* memory : sim::all_running(world())) {
       if (!memory->auth.rules().jwt_key.empty()) jwt_key_ = memory->auth.rules().jwt_key;
-      for (const auto& [token, row] : memory->auth.tokens().rows()) issued_.insert(token);
+      for (const auto& [token, row] : memory->auth.tokens().rows()) {
+        if (issued_.insert(token).second) by_index_[auth::token_index(token).value_or(0)] = token;
+      }
     }
   }
 
+  // The token that the copy has issued for the same login as a secret one, or null.
+  const std::string* in_place_of(const std::string& token) const {
+    if (!secret_.contains(token)) return nullptr;
+    const auto found = by_index_.find(auth::token_index(token).value_or(0));
+    return found == by_index_.end() ? nullptr : &found->second;
+  }
   bool has_issued(const std::string& token) const { return issued_.contains(token); }
   bool has_signed(const std::string& token) const {
     return auth::read_jwt(token, 0, jwt_key_).has_value();
@@ -42,11 +82,13 @@ class AnonymizedWorld {
 
  private:
   const sim::Timeline& copy_;
+  std::set<std::string> secret_;
   std::set<std::string> issued_;
+  std::map<std::uint64_t, std::string> by_index_;  // of the login's log entry
   std::string jwt_key_;
 };
 
-// A token that the simulator has made follows from the run's seed, so the copy makes the same one, and needs it.
+// A token that no real server has issued follows from the run's seed, so the copy makes the same one, and needs it.
 Result<std::string> token_of(Pseudonyms& pseudonyms, const std::string& token,
                              const AnonymizedWorld* copy) {
   if (const auto name = auth::name_in_certificate_word(token))
@@ -57,6 +99,7 @@ Result<std::string> token_of(Pseudonyms& pseudonyms, const std::string& token,
     return fail(Errc::Unsupported,
                 "the run's auth tokens are JWTs, whose user names cannot be anonymized");
   }
+  if (const std::string* own = copy->in_place_of(token)) return *own;
   // A member waits for the log index in a simple token.
   const std::size_t end = auth::token_index(token) ? token.find('.') : token.size();
   return pseudonyms(Datum::Token, token.substr(0, end)) + token.substr(end);
@@ -158,7 +201,7 @@ Result<CollectedRun> collect_strings(const sim::Timeline& timeline, Pseudonyms& 
 bool needs_no_copy(const sim::Timeline& timeline, const CollectedRun& found,
                    const Pseudonyms& pseudonyms) {
   if (!pseudonyms.keeps_data() || pseudonyms.has_secrets() || found.has_tokens || found.has_disks ||
-      timeline.branches().size() > 1)
+      timeline.branches().size() > 1 || has_token_seeds(timeline))
     return false;
   for (const sim::CommandMark& command : timeline.branches().front().commands) {
     if (script::names_a_password(command.line)) return false;
@@ -205,8 +248,13 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms& pseu
   pseudonyms.settle();
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   const auto canceled = [] { return fail(Errc::Budget, "copying the run was canceled"); };
-  sim::Timeline out(timeline.config());
-  AnonymizedWorld copy(out);
+  auto tokens = secret_tokens(timeline);
+  if (!tokens) return fail(tokens.error());
+  // A mark's note or a title may quote one.
+  for (const std::string& token : *tokens)
+    (void)pseudonyms(Datum::Token, token.substr(0, token.find('.')));
+  sim::Timeline out(without_token_seeds(timeline.config()));
+  AnonymizedWorld copy(out, *std::move(tokens));
   for (const script::RecordedCommand& command : run.commands) {
     if (!progress.lasts(out.position(), length)) return canceled();
     const auto line = anonymized_line(pseudonyms, command.text);

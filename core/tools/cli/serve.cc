@@ -67,6 +67,7 @@ Result<net::LiveServerOptions> api_options(const ServeOptions& options) {
   out.config.seed = etcd::fresh_seed(options.seed);
   out.config.members = options.members;
   out.config.settings = net::live_settings();
+  out.config.settings.users.token_seed = etcd::fresh_seed(0);
   if (const auto set = etcd::set_release(options.as, options.has_bugs, out.config); !set)
     return fail(set.error());
   if (const auto writable = platform::check_destination(options.record); !writable)
@@ -120,6 +121,7 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& serv
   config.settings = server::Settings();
   config.settings.users.jwt_tokens = server_options.config.settings.users.jwt_tokens;
   config.settings.users.bcrypt_cost = server_options.config.settings.users.bcrypt_cost;
+  config.settings.users.token_seed = server_options.config.settings.users.token_seed;
   std::vector<net::MemberAddresses> addresses;
   addresses.reserve(server_options.places.size());
   for (const net::LiveServerOptions::Place& place : server_options.places)

@@ -14,7 +14,7 @@ struct ServeOptions {
   std::string as;         // the release (etcd::set_release); empty = the default
   bool has_bugs = false;  // it was named with --preset
   std::uint32_t members = 1;
-  std::uint64_t seed = 0;  // 0 = unpredictable, because auth tokens derive from it
+  std::uint64_t seed = 0;  // 0 = unpredictable
   std::string host = "127.0.0.1";
   std::vector<std::uint16_t> ports;          // one per member; empty = 2379, 22379, 32379, ...
   std::vector<std::uint16_t> metrics_ports;  // ports that serve only HTTP; empty = none

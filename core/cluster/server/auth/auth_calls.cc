@@ -111,7 +111,9 @@ std::uint64_t random_number(Context& context, Purpose purpose) {
 rpc::AuthRequest token_proposal(Context& context, const rpc::AuthenticateRequest& login) {
   rpc::InternalAuthenticateRequest entry;
   entry.name = login.name;
-  entry.simple_token = auth::simple_token_prefix(random_number(context, Purpose::AuthToken));
+  const std::uint64_t secret = context.settings().users.token_seed;
+  entry.simple_token =
+      auth::simple_token_prefix(random_number(context, Purpose::AuthToken) ^ secret);
   if (context.release_does(Change::PlaintextPasswordsInLog)) entry.password = login.password;
   return entry;
 }

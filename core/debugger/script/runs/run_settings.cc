@@ -58,6 +58,7 @@ void each_setting(AnySettings& of, F&& f) {
   f("pre-vote", of.raft.pre_vote);
   f("lease-checkpoint-interval", of.leases.checkpoint_interval);
   f("jwt-ttl", of.users.jwt_ttl);
+  f("token-seed", of.users.token_seed);
 }
 
 // The switches that only runs of Orrery 0.1 have.

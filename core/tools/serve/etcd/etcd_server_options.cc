@@ -277,6 +277,7 @@ Result<net::LiveServerOptions> etcd_server_options(const EtcdOptions& options) {
   out.config.seed = fresh_seed(0);
   out.config.members = options.members;
   out.config.settings = *settings;
+  out.config.settings.users.token_seed = fresh_seed(0);
   out.grpc.accepts_bearer = accepts_bearer(options.as);
   if (const auto set = set_release(options.as, options.has_bugs, out.config); !set)
     return fail(set.error());

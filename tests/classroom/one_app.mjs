@@ -6,6 +6,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, test } from 'node:test';
+import { setTimeout as wait } from 'node:timers/promises';
 import { Browser } from '../page/browser.mjs';
 import { come, end, startClass, workAt } from './class_server.mjs';
 
@@ -41,7 +42,7 @@ async function serveClass(...flags) {
 async function follow(selector, words) {
   const found = await page.find(selector, words);
   await page.ask(`delete document.body.dataset.ready, void setTimeout(() => ${found}.click())`);
-  await new Promise((done) => { setTimeout(done, 1500); });
+  await wait(1500);
 }
 
 const isReady = () => page.until('document.body?.dataset.ready === "yes"');
@@ -202,4 +203,59 @@ test("the teacher's page follows the class, and changes nothing that was not sav
   await shows('#said', 'The classroom server is not responding');
   lesson = await startClass(resolve(program), 'class', new URL(lesson.door).port, { cwd: folder, flags: ['--site', resolve(site), '--new-links'] });
   await shows('#said', 'This link no longer works');
+});
+
+const students = async () => (await (await fetch(`${lesson.teacher}news`)).json()).students;
+
+test('a double click on a slow connection takes one seat, which the browser remembers after a new link', async () => {
+  await serveClass('--graded');
+  await page.driver.go(lesson.door);
+  await page.click('input[name=name]');
+  await page.driver.insert('Twice');
+  lesson.server.kill('SIGSTOP');
+  await page.ask('void [100, 250].forEach((delay) => setTimeout(() => document.querySelector("button.main").click(), delay))');
+  await wait(1000);
+  lesson.server.kill('SIGCONT');
+  await wait(1500);
+  await isReady();
+  assert.equal((await students()).length, 1);
+  const { link } = await (await fetch(`${lesson.teacher}1/link`, { method: 'POST', body: 'new' })).json();
+  await page.go(new URL(`../../${link}`, lesson.teacher).href);
+  await page.settle();
+  await page.driver.go(lesson.door);
+  await page.find('.known a', 'Continue as Twice');
+});
+
+test('an idle tab leaves the tile alone, and the editor opens during an outage and keeps the best version', async () => {
+  await serveClass('--graded');
+  const { seat } = await come(lesson.door, 'Student');
+  await page.go(seat);
+  await page.driver.openTab();
+  await page.go(`${seat}index.html#lab=voting`);
+  await page.click('#continue');
+  await page.until(async () => (await students())[0].words.startsWith('part 1'));
+  for (let i = 0; i < 20; ++i) {
+    await wait(500);
+    assert.match((await students())[0].words, /^part 1/);
+  }
+
+  await end(lesson, 'SIGKILL');
+  // The notice of the outage can move the button under the mouse.
+  await page.until(async () => await has('#sheet[open]') || await page.click('.links button', 'text'));
+  await page.click('#sheet button', 'Write the function here');
+  await page.find('.CodeMirror', '');
+  // Stands in for the server's checks, which give 8 points and then 5.
+  await page.ask(`void (() => { const { ask } = Class; const points = [8, 5];
+    Class.ask = (name, ...more) => (name === 'function' ? Promise.resolve({ points: points.shift(), of: 8, lost: [] }) : ask(name, ...more)); })()`);
+  const editor = 'document.querySelector(".CodeMirror").CodeMirror';
+  for (const [comment, points] of [['// good', '8 of 8'], ['// worse', '5 of 8']]) {
+    await page.ask(`${editor}.replaceRange('${comment}\\n', { line: 0, ch: 0 })`);
+    await page.click('#sheet button', 'Check it');
+    await shows('#sheet', points);
+  }
+  await shows('#sheet', 'You keep the 8 of 8');
+  await picture('worse');
+  await page.ask(`(() => { const menu = document.getElementById('earlier-versions');
+    menu.selectedIndex = [...menu.options].findIndex((one) => one.text.includes('8 of 8')); menu.dispatchEvent(new Event('change')); })()`);
+  assert.match(await page.ask(`${editor}.getValue()`), /^\/\/ good/);
 });

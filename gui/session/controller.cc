@@ -80,7 +80,10 @@ bool Controller::execute(std::string_view line) {
 bool Controller::execute_typed(std::string_view typed) {
   if (trimmed(typed).empty() || is_busy()) return false;
   script::Shell shell = *shell_;
-  script::InputContext context{.members = world().member_count()};
+  const server::VolatileState* member = sim::find_furthest(world());
+  script::InputContext context{.members = world().member_count(),
+                               .has_auth = member != nullptr && member->auth.enabled(),
+                               .keeps_results = !interpreter().in_lab()};
   const auto& branches = timeline().branches();
   if (branches.size() == 1 && branches[0].length() == 0 && !interpreter().in_lab())
     context.empty_run = interpreter().timelines();
@@ -101,7 +104,7 @@ bool Controller::execute_typed(std::string_view typed) {
       if (!is_command(line)) {
         session().note_comment(line.text);
         scenario_panels_->follow_run();
-      } else if (!execute(line.text)) {
+      } else if (!execute(line.text) && !script::is_pasted_result(line.text)) {
         done = false;
         break;
       }

@@ -13,9 +13,11 @@
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
 #include "narration/lock_holders.h"
+#include "script/console/shell/pasted_results.h"
 #include "script/language/text/scanner.h"
 #include "script/requests/password_hashing.h"
 #include "script/scenario/pasted_lines.h"
+#include "script/scenario/recording/recording_lines.h"
 
 namespace orrery::gui {
 namespace {
@@ -176,14 +178,19 @@ void ScenarioLinesPanel::list_lines() {
     model_.draft = {.at = model_.rows.size(), .lines = std::move(model_.draft->lines)};
   model_.offered = all.offered();
   model_.is_editable = all.refusal().empty();
-  model_.notice = all.refusal();
+  model_.is_recording = all.refusal() == scenario::kRealClientsRefusal;
+  model_.notice = model_.is_recording ? "Real clients took part in this run." : all.refusal();
+  model_.repeats_program = scenario::has_recorded_requests(all.lines());
+  model_.differs_from_paste = std::ranges::any_of(all.lines(), [](const scenario::UserLine& line) {
+    return !line.error.empty() && script::is_pasted_result(line.text);
+  });
   model_.can_undo = all.can_undo();
 }
 
 void ScenarioLinesPanel::apply(const PanelAction& action) {
   const std::string& verb = action.verb;
   if (const auto top = action.number("top")) model_.top = *top - 1;
-  if (verb == "undo" || verb == "redo" || verb == "replay") {
+  if (verb == "undo" || verb == "redo" || verb == "replay" || verb == "convert") {
     if (run_edit("scenario " + verb) && verb == "undo")
       host_.transcript().note("The last edit is undone.");
   } else if (verb == "cancel") {

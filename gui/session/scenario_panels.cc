@@ -167,6 +167,9 @@ void ScenarioPanels::apply(std::string_view action) {
   if (action == kFindOutcomeAction) {
     apply("outcomes open");
     if (map_model().menu != "find") apply("outcomes menu find");
+  } else if (parsed.panel == kOutcomesPanel && parsed.verb == "pasted") {
+    apply("outcomes open");
+    apply("outcomes expected");
   } else if (opens_or_closes_lines(parsed)) {
     host_.document().shows_scenario = parsed.verb == "open";
     if (parsed.verb == "close") map_->hide();

@@ -61,7 +61,13 @@ class Line {
   void change_txn(script::Arguments& arguments) {
     auto parts = script::parse_txn(arguments);
     if (!parts) return;
-    for (rpc::Compare& compare : parts->compares) MessageTexts(pseudonyms_).replace(compare);
+    for (rpc::Compare& compare : parts->compares) {
+      // For the other targets, it is a reference to a result.
+      const Blob value =
+          compare.target == rpc::CompareTarget::Value ? Blob() : std::exchange(compare.value, {});
+      MessageTexts(pseudonyms_).replace(compare);
+      if (!value.empty()) compare.value = value;
+    }
     for (auto* ops : {&parts->success, &parts->failure}) {
       for (script::PlainCommand& op : *ops) change(op);
     }

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "script/requests/client_submission.h"
 #include "script/requests/password_hashing.h"
+#include "script/requests/recorded_requests.h"
 #include "script/runs/run_file.h"
 #include "sim/world_lookups.h"
 
@@ -161,7 +162,7 @@ std::unexpected<Error> stopped_at(std::size_t step, const Error& error) {
 }
 
 bool comes_from_outside(const sim::Action& action) {
-  return holds_alternative<sim::Arrive>(action) ||
+  return holds_alternative<sim::Arrive>(action) || script::is_recorded_request(action) ||
          sim::submitted<client::ExternalClientCommand>(action) != nullptr;
 }
 

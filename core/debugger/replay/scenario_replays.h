@@ -93,6 +93,8 @@ class ScenarioReplays {
   virtual void set_progress(ProgressCallback progress_callback) = 0;
   // By all runs together.
   virtual std::size_t steps_played() const = 0;
+  // Sentences about what experiments on these lines cannot show, for a question about this step.
+  virtual std::vector<std::string> caveats(std::size_t step) const = 0;
 };
 
 }  // namespace orrery::explain

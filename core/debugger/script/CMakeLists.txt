@@ -7,7 +7,8 @@ orrery_library(console
     console/syntax/help.cc console/syntax/matcher.cc console/syntax/misplaced_flags.cc console/syntax/old_spellings.cc
     console/syntax/parser.cc console/syntax/script.cc console/syntax/txn_text.cc console/syntax/unicode_lookalikes.cc
     console/shell/command_input.cc console/shell/etcd_line.cc console/shell/grep_pattern.cc
-    console/shell/password_prompt.cc console/shell/paste.cc console/shell/pasted_output.cc console/shell/pipe_filters.cc
+    console/shell/password_prompt.cc console/shell/paste.cc console/shell/pasted_output.cc
+    console/shell/pasted_results.cc console/shell/pipe_filters.cc
     console/shell/restore_flags.cc console/shell/shell.cc console/shell/shell_command_translation.cc
     console/shell/shell_expansion.cc console/shell/shell_input.cc console/shell/shell_operators.cc
     console/shell/shell_pipeline.cc console/shell/shell_prompt.cc console/shell/shell_substitution.cc
@@ -18,6 +19,7 @@ orrery_library(console
     console/show/show_records.cc console/show/show_storage.cc console/show/show_story.cc console/show/show_trace.cc
     console/show/unmet_goals.cc console/show/watch_expressions.cc console/show/world_terms.cc
     requests/client_submission.cc requests/etcdctl_plan.cc requests/member_references.cc requests/password_hashing.cc
+    requests/recorded_requests.cc requests/result_references.cc
     faults/bit_flip_targets.cc faults/branch_place.cc faults/conditional_faults.cc faults/fault_endings.cc
     faults/fault_layers.cc faults/fault_table.cc faults/step_events.cc
     labs/hidden_rule.cc labs/lab_questions.cc labs/lab_task.cc

@@ -160,6 +160,8 @@ void WhyJob::Work::begin() {
   const bool is_testable = !holds_alternative<NoOutcome>(question.outcome) && !answer.links.empty();
   const auto obstacle = replay_obstacle(timeline.config(), options);
   if (is_testable && obstacle) answer.notes.push_back(*obstacle);
+  if (is_testable && options.scenario != nullptr)
+    answer.notes.append_range(options.scenario->caveats(end_of_question(question)));
   if (is_testable && !obstacle) return;
   answer.is_complete = true;
   stage = JobStage::Done;

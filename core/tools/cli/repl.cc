@@ -22,6 +22,8 @@
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
 #include "script/requests/password_hashing.h"
+#include "script/scenario/line.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::cli {
 
@@ -169,7 +171,12 @@ std::string Repl::poll_server() {
 }
 
 std::optional<std::string> Repl::next_line(const std::string& prompt) {
-  if (pasted_.empty()) return reader_.read_line(prompt);
+  if (pasted_.empty()) {
+    auto typed = reader_.read_line(prompt);
+    if (!typed || !typed->contains('\r') || typed->size() > platform::kLongestLine) return typed;
+    pasted_.append_range(script::line_texts(script::with_line_feeds(*typed)));
+    if (pasted_.empty()) return typed;
+  }
   std::string line = std::move(pasted_.front());
   pasted_.pop_front();
   return line;
@@ -226,8 +233,27 @@ script::InputContext Repl::input_context() const {
   const script::Interpreter& interpreter = session_.interpreter();
   const bool is_old =
       script::has_earlier_meaning(interpreter.world().config()) && !interpreter.in_lab();
+  const server::VolatileState* member = sim::find_furthest(interpreter.world());
   return {.place = is_old ? script::InputPlace::OldRun : script::InputPlace::Debugger,
-          .members = interpreter.world().member_count()};
+          .members = interpreter.world().member_count(),
+          .has_auth = member != nullptr && member->auth.enabled(),
+          .keeps_results = !interpreter.in_lab()};
+}
+
+// A result that differs is a finding, and no reason to stop.
+void Repl::end_output(bool is_at_prompt) {
+  const std::string line = shell_.finish_output(is_at_prompt);
+  if (line.empty() || !input_context().keeps_results) return;
+  const auto command = script::parse_command_text("console", line);
+  if (!command) return;
+  script::Outcome outcome = session_.execute(*command, line);
+  if (const auto error = std::exchange(outcome.error, {})) {
+    outcome.add(
+        script::Piece::Kind::Note,
+        text("{}; `outcomes --expected` searches for a fault that gives the pasted output\n",
+             scenario::message_of(*error)));
+  }
+  out(course::narrate(outcome, style_));
 }
 
 // Returns false if the user quits.
@@ -254,11 +280,16 @@ bool Repl::take_typed(const std::string& line) {
     return true;
   }
   const bool is_output = entry.kind == script::TranscriptEntry::Kind::Output;
+  if (!is_output && (entry.has_prompt || !entry.line.is_blank())) end_output(entry.has_prompt);
+  is_after_prompt_ = entry.has_prompt;
   if ((is_output && !entry.line.is_blank()) || entry.resembles_command) {
     const std::string_view what = is_output ? "pasted command output" : "a comment";
     out(course::narrate(noted(text("ignored as {}: {}", what, entry.line.text)), style_));
   }
-  if (is_output) return true;
+  if (is_output) {
+    shell_.results().take_output(entry.line.text);
+    return true;
+  }
   if (const std::string bare = entry.bare_text(); bare.starts_with('#'))
     session_.note_comment(bare);
   return take_list(entry.line);
@@ -386,12 +417,13 @@ bool Repl::take_command(const script::ShellCommand& command) {
     out(course::narrate(redirected(echo_of(command), command), style_));
     return true;
   }
-  const auto own = parsed(command);
+  auto own = parsed(command);
   if (!own) return true;
   if (!*own) {
     status_ = stopped(own->error());
     return true;
   }
+  shell_.results().take_command((*own)->body, is_after_prompt_ && command.prints_as_it_is());
   const auto allowed = gate_ ? gate_(**own) : Gate::Execute;
   if (allowed == Gate::Handled) {
     status_ = kHolds;
@@ -486,12 +518,14 @@ int Repl::converse(const std::string& greeting) {
     const bool is_pasted = !pasted_.empty();
     if (!is_pasted) transcript_.end_paste();
     const auto line = next_line(prompt_of(session_.interpreter()));
-    if (!line) return kHolds;
+    if (!line) break;
     if ((is_pasted || gather_paste(*line)) && !take_typed(*line)) return kHolds;
+    if (is_pasted && pasted_.empty() && reader_.is_interactive()) end_output(false);
     if (platform::Interrupt::came()) pasted_.clear();
     if (survives_errors_) status_ = kHolds;
     if (!reader_.is_interactive() && status_ != kHolds) return status_;
   }
+  end_output(false);
   return kHolds;
 }
 

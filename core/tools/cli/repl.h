@@ -68,6 +68,8 @@ class Repl {
   std::vector<script::SourceLine> block_after(const script::SourceLine& line);
   script::InputContext input_context() const;
   bool take_typed(const std::string& line);
+  // Compares the last command's result with the output that was pasted after it.
+  void end_output(bool is_at_prompt);
   // These return false if the user quits.
   bool take_list(const script::SourceLine& line);
   bool take_item(const script::SourceLine& line, bool is_first);
@@ -101,6 +103,7 @@ class Repl {
   std::uint32_t number_ = 0;
   int status_ = 0;
   bool is_left_ = false;
+  bool is_after_prompt_ = false;  // the line that is running had a shell's prompt
   bool survives_errors_ = false;
   int exit_status_ = 0;  // of the last command, as "&&", "||" and $? see it
 };

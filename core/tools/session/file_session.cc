@@ -23,10 +23,13 @@
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
+#include "script/requests/recorded_requests.h"
 #include "script/runs/debugger_setup.h"
 #include "script/runs/run_file.h"
 #include "script/scenario/expected_output.h"
 #include "script/scenario/line_replays.h"
+#include "script/scenario/recording/recording.h"
+#include "script/scenario/recording/recording_lines.h"
 #include "script/scenario/scenario_command.h"
 #include "script/scenario/script_lines.h"
 #include "search/fuzz/rule_search.h"
@@ -138,15 +141,36 @@ bool is_result(const script::Outcome& outcome, const script::Command& command,
           run.progress_callback().lasts(0, 0));
 }
 
+// A recording that is in a file loses nothing if its lines take its place.
+Result<void> convert_if_needed(FileSession& session, const script::PlainCommand& command,
+                               script::Outcome& outcome) {
+  script::Interpreter& run = session.interpreter();
+  if (command.arguments.has("convert") || run.timeline().branches().size() > 1 ||
+      !run.marks().all().empty() || run.live().branch() || !scenario::is_recording(run.timeline()))
+    return {};
+  return scenario::convert_recording(session.scenario(), run, run.progress_callback())
+      .transform([&](const std::string& verdict) {
+        outcome.add(
+            script::Piece::Kind::Note,
+            text("The calls of the real clients are now the lines of a new run. {}\n", verdict));
+      });
+}
+
 // requires: the outcome's demand is an AskScenario
-Result<void> answer_about(FileSession& session, script::Outcome& outcome) {
+Result<void> answer_about(FileSession& session, script::Outcome& outcome, bool is_from_file) {
   const auto command = get<script::AskScenario>(std::exchange(outcome.demand, {})).command;
   if (command.row->name == "why") return run_why_report(session, command.arguments, outcome);
+  if (auto done = is_from_file ? convert_if_needed(session, command, outcome) : Result<void>();
+      !done)
+    return done;
   scenario::EditableScenario& lines = session.scenario();
   script::Interpreter& run = session.interpreter();
-  return command.row->name == "outcomes"
-             ? outcomes::run_outcomes_command(lines, run, command.arguments, outcome)
-             : scenario::run_scenario_command(lines, run, command.arguments, outcome);
+  if (command.row->name != "outcomes")
+    return scenario::run_scenario_command(lines, run, command.arguments, outcome);
+  auto done = outcomes::run_outcomes_command(lines, run, command.arguments, outcome);
+  if (done && scenario::has_recorded_requests(lines.lines()))
+    outcome.add(script::Piece::Kind::Note, text("{}\n", scenario::kProgramMayDiffer));
+  return done;
 }
 
 // A script may compare what `scenario` lists, so a comment in the middle of such a script could make it fail.
@@ -176,6 +200,8 @@ Result<void> write_scenario(const FileSession& session, const platform::OutputFi
   const auto lines = session.scenario().script_lines(session.interpreter(), progress);
   if (!lines) return fail(lines.error().code, text("{}: {}", file, lines.error().detail));
   auto written = write_with_disks(session.interpreter().timeline(), *lines, output);
+  if (written && session.scenario().refusal() == scenario::kRealClientsRefusal)
+    outcome.add(script::Piece::Kind::Note, text("{}: {}\n", file, lines->front().substr(2)));
   const auto is_left_out = [](const std::string& line) {
     return line.starts_with(scenario::kLeftOutPrefix);
   };
@@ -229,6 +255,7 @@ bool has_outside_data(const sim::Timeline& timeline) {
     for (std::size_t at = 0; at < branch.actions.size(); ++at) {
       const sim::Action& action = branch.actions[at];
       if (holds_alternative<sim::Install>(action) || holds_alternative<sim::Arrive>(action) ||
+          script::is_recorded_request(action) ||
           sim::submitted<client::ExternalClientCommand>(action) != nullptr)
         return true;
     }
@@ -302,9 +329,12 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   if (replays && interpreter_.timeline().branch() != played.branch)
     scenario::keep_replayed_lines(*replays, scenario(), interpreter_);
   script::Outcome outcome = std::move(played.outcome);
+  if (is_command(command.body, {"why"}) && scenario().refusal() == scenario::kRealClientsRefusal)
+    outcome.add(script::Piece::Kind::Note, scenario().refusal() + "\n");
   const std::vector<script::Piece> own = outcome.pieces;
+  const bool is_from_file = viewed_timeline_ != 0 && viewed_timeline_ == interpreter_.timelines();
   const auto done = holds_alternative<script::AskScenario>(outcome.demand)
-                        ? answer_about(*this, outcome)
+                        ? answer_about(*this, outcome, is_from_file)
                         : do_demand(outcome, command.place);
   if (!done) {
     outcome.error =

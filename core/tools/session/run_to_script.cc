@@ -1,11 +1,13 @@
 #include "session/run_to_script.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "base/text.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
 #include "script/language/text/scanner.h"
+#include "script/requests/recorded_requests.h"
 
 namespace orrery::course {
 namespace {
@@ -77,7 +79,8 @@ Result<void> write_with_disks(const sim::Timeline& timeline, std::vector<std::st
     out += "\n";
     if (is_another) ++next;
   }
-  return file.write(out, {.is_private = !installs.empty()});
+  return file.write(out, {.is_private = !installs.empty() ||
+                                        std::ranges::any_of(lines, script::is_recorded_line)});
 }
 
 }  // namespace orrery::course

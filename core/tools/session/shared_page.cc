@@ -14,6 +14,7 @@
 #include "script/console/violation_log.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/duration.h"
+#include "script/requests/recorded_requests.h"
 #include "script/runs/run_file.h"
 #include "script/runs/run_in_html.h"
 #include "script/runs/saved_run.h"
@@ -340,6 +341,7 @@ std::string data_within(const sim::Timeline& timeline) {
     const sim::Action& action = timeline.action_before(at);
     has_disk = has_disk || holds_alternative<sim::Install>(action);
     const bool is_external_client =
+        script::is_recorded_request(action) ||
         sim::submitted<client::ExternalClientCommand>(action) != nullptr;
     has_external_clients =
         has_external_clients || is_external_client || holds_alternative<sim::Arrive>(action);

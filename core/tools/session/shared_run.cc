@@ -10,8 +10,11 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/requests/password_hashing.h"
+#include "script/requests/result_references.h"
 #include "script/runs/debugger_setup.h"
 #include "script/runs/run_file.h"
+#include "script/scenario/recording/recording.h"
+#include "script/scenario/recording/recording_lines.h"
 #include "script/scenario/scenario.h"
 
 namespace orrery::course {
@@ -53,11 +56,41 @@ bool move_to_branch(SharedProbe& probe, const std::string& from, const std::stri
   return true;
 }
 
+// The lines of a recording keep their waits, renewals and references, which the copy's steps do not tell. Empty if the
+// run has no such lines. Free text cannot be anonymized, so only lines that take steps stay.
+std::vector<SharedProbe> recorded_probes(const FileSession& run, const std::string& branch,
+                                         Pseudonyms& pseudonyms) {
+  using Kind = scenario::UserLine::Kind;
+  scenario::EditableScenario& own = run.scenario();
+  if (!own.follow(run.interpreter()) || !own.refusal().empty() ||
+      !scenario::has_recorded_requests(own.lines()))
+    return {};
+  sim::Timeline timeline = run.interpreter().timeline();
+  const sim::World end = timeline.world_at(shared_branch_of(timeline).length());
+  std::vector<SharedProbe> out;
+  for (const scenario::UserLine& line : own.lines()) {
+    Result<std::string> words = std::string(scenario::mark_of_difference(line.text));
+    const auto command = scenario::command_of(line);
+    const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+    if (line.kind == Kind::Cluster) words = script::to_text(command->body);
+    if (plain != nullptr && (line.end > line.begin || line.kind == Kind::Wait))
+      words =
+          anonymize::anonymized_line(pseudonyms, to_text(script::with_texts_filled(*plain, end)));
+    if (!words) return {};
+    if (words->empty()) continue;
+    out.push_back({SharedProbe::Kind::ScenarioLine, text("{}:{}..{}", branch, line.begin, line.end),
+                   *std::move(words)});
+  }
+  return out;
+}
+
 // The breakpoints, pins, invariants and scenario lines that fit the copy, whose only branch is `branch`.
 std::vector<SharedProbe> shared_probes(const FileSession& run, const std::string& branch,
                                        Pseudonyms& pseudonyms) {
-  if (!pseudonyms.keeps_data()) return {};
   std::vector<SharedProbe> out;
+  if (!pseudonyms.keeps_data() || pseudonyms.has_secrets())
+    out = recorded_probes(run, branch, pseudonyms);
+  if (!pseudonyms.keeps_data() || !out.empty()) return out;
   for (SharedProbe probe : run.saved_setup().probes) {
     if (probe.kind == SharedProbe::Kind::LaterLine ||
         !move_to_branch(probe, shared_branch_of(run.interpreter().timeline()).name, branch))
@@ -233,6 +266,10 @@ Result<std::string> SharedRun::script(const ProgressCallback& progress) const {
   script::Interpreter& run = whole.interpreter();
   if (const auto gone = run.go_to(shared_branch_of(run.timeline()).length()); !gone)
     return fail(gone.error());
+  if (scenario::is_recording(run.timeline())) {
+    const auto converted = scenario::convert_recording(whole.scenario(), run, progress);
+    if (!converted) return fail(converted.error());
+  }
   const auto lines = whole.scenario().script_lines(run, progress);
   if (!lines) return fail(lines.error());
   const std::string out = joined(*lines, "\n") + "\n";

@@ -68,7 +68,10 @@ struct ScenarioModel {
   std::vector<std::string> offered;
   std::string notice;
   bool is_editable = true;
-  bool is_mapped = false;  // any row with a result may turn out to differ
+  bool is_recording = false;        // real clients made the run, and their calls can become lines
+  bool repeats_program = false;     // it has lines that came from a recording
+  bool differs_from_paste = false;  // an `expect pasted` does not hold
+  bool is_mapped = false;           // any row with a result may turn out to differ
   bool can_undo = false;
   bool is_outdated = false;  // the run has grown, and its new steps are still being read
 };

@@ -216,6 +216,10 @@ void add_links_to_changes(TextFlow& flow, const ScenarioModel& model) {
   }
   if (count == 1) flow.say(result.substr(0, result.find(';')), Color::Text);
   if (count > kMaxLinks) flow.say(text("and {} more", count - kMaxLinks), Color::Muted);
+  if (count > 0 && model.repeats_program) {
+    flow.new_line();
+    flow.say("The program might have acted differently from there on.", Color::Muted);
+  }
   if (count > 0) flow.new_line(3);
 }
 
@@ -252,6 +256,15 @@ TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const C
     flow.say("Reading the new steps. These lines are out of date.", Color::Text);
   flow.say(model.notice, model.is_editable ? Color::Bad : Color::Muted);
   flow.new_line();
+  if (model.is_recording) {
+    flow.button("Turn their calls into lines", "scenario convert", true);
+    flow.new_line(5);
+  }
+  if (model.differs_from_paste && !model.tried) {
+    flow.link("Find a fault that gives the pasted results",
+              "Search for a fault with which every pasted result comes out", "outcomes pasted");
+    flow.new_line(3);
+  }
   add_links_to_changes(flow, model);
   if (!model.offered.empty()) {
     flow.link(text("Add the {} that came later", counted(model.offered.size(), "line")),

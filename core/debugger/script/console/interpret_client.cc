@@ -8,6 +8,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/requests/client_submission.h"
 #include "script/requests/etcdctl_plan.h"
+#include "script/requests/recorded_requests.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -32,7 +33,7 @@ std::string_view kind_of(const client::ClientCommand& command) {
 // is back.
 std::optional<Nanos> next_help(Interpreter& on) {
   const sim::World& world = on.world();
-  if (!on.conditions().endings().empty()) return on.conditions().endings().last();
+  if (on.conditions().endings().has_faults()) return on.conditions().endings().last();
   const client::Client& client = *sim::find_client(world, on.last_request().answered().client);
   return client.promising_dial(*on.last_request().call(world), world.now());
 }
@@ -72,7 +73,23 @@ Result<void> Interpreter::begin(const PlainCommand& command) {
   if (name != nullptr && !command.arguments.has("--name")) {
     note(text("the {} is named {}", kind_of(submit->command), *name));
   }
-  return command.arguments.is_on("--background") ? Result<void>() : await_client(submit->command);
+  if (command.arguments.is_on("--background")) return {};
+  auto awaited = await_client(submit->command);
+  if (!awaited || break_met() || !command.arguments.is_on("--recorded")) return awaited;
+  // A live cluster has finished all that is due at this moment before a real client can send its next request.
+  return advance(stop_when::Never{}, world().now() + kRecordedMoment.value())
+      .transform([](RunStop) {});
+}
+
+Result<void> Interpreter::renew(const PlainCommand& series) {
+  const PlainCommand first = single_renewal(series);
+  if (const auto submit = submission_of(first, world()); !submit) return fail(submit.error());
+  const Nanos began = world().now();
+  const auto done = begin(first);
+  if (!done) return done;
+  conditions().endings().note_renewals(series, began);
+  conditions().checkpoint(timeline());
+  return {};
 }
 
 Result<void> Interpreter::await_answer() {

@@ -13,6 +13,8 @@
 #include "script/language/expression/cancellation.h"
 #include "script/requests/member_references.h"
 #include "script/requests/password_hashing.h"
+#include "script/requests/recorded_requests.h"
+#include "script/requests/result_references.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -75,7 +77,8 @@ Result<void> Interpreter::act(const Ask& written) {
 }
 
 Result<void> Interpreter::act(const PlainCommand& command) {
-  const auto named = with_members_resolved(command, world());
+  auto named = with_results_filled(command, world());
+  if (named && !*named) named = with_members_resolved(command, world());
   if (!named) return fail(named.error());
   if (*named) {
     respell_line(to_text(**named));
@@ -88,6 +91,7 @@ Result<void> Interpreter::act(const PlainCommand& command) {
                 "safety rules cannot be turned on or off in this lab, because its task is to find "
                 "out which one is off");
   }
+  if (is_renewal_series(command)) return renew(command);
   const bool is_timed = command.arguments.has("PERIOD");
   if (!is_timed && (!row.is_fault() || conditions().endings().empty())) return run_row(command);
   const sim::World before = world();

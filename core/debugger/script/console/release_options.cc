@@ -75,6 +75,20 @@ std::string bugs_off_notice(const sim::WorldConfig& config) {
               count == 1 ? "is" : "are");
 }
 
+void remove_latencies(server::Settings& settings) {
+  settings.network.link_latency = Nanos(0);
+  settings.network.link_jitter = Nanos(0);
+  settings.network.call_latency = Nanos(0);
+  // A nonzero latency makes the fsync run after all other work at the same instant, so that simultaneous writes share
+  // it.
+  settings.disk.fsync_latency = Nanos(1);
+}
+
+server::ServerFlags without_latency_flag(server::ServerFlags flags) {
+  std::erase_if(flags, [](const server::ServerFlag& flag) { return flag.name == kLatencyFlag; });
+  return flags;
+}
+
 std::string cluster_line(const sim::WorldConfig& config) {
   std::string out = text("cluster {} --seed {} --as {}", config.members, config.seed,
                          server::word_of(config.release()));
@@ -84,6 +98,9 @@ std::string cluster_line(const sim::WorldConfig& config) {
     out += " --without " + server::omitted_rules_text(config.omitted_rules);
   }
   out += server::to_text(server::flags_of(config.settings));
+  server::Settings live = config.settings;
+  remove_latencies(live);
+  if (live == config.settings) out += text(" --{}=none", kLatencyFlag);
   if (config.program.empty()) return out;
   return out + " " + external_node::program_options(config.program, word_text);
 }

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -39,5 +40,10 @@ std::string bugs_text(const std::vector<server::BugSet>& bugs);
 
 // Returns the `cluster` command that creates this world, with its release, bugs, omitted rules and flags.
 std::string cluster_line(const sim::WorldConfig& config);
+
+// `cluster --latency=none` gives the latencies of a live server. It is kept among etcd's flags, though etcd has no such.
+inline constexpr std::string_view kLatencyFlag = "latency";
+void remove_latencies(server::Settings& settings);
+server::ServerFlags without_latency_flag(server::ServerFlags flags);
 
 }  // namespace orrery::script

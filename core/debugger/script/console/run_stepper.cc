@@ -11,6 +11,7 @@
 #include "script/console/step_printer.h"
 #include "script/language/expression/cancellation.h"
 #include "script/language/text/duration.h"
+#include "script/requests/recorded_requests.h"
 #include "sim/armed_crash.h"
 
 namespace orrery::script {
@@ -51,6 +52,7 @@ Result<void> RunStepper::perform(const sim::Action& action, std::vector<std::str
   if (!printer) observer_.before(world(), action);
   const sim::BranchId branch = timeline().branch();
   if (!breakpoints().empty()) breakpoint_set().before_step(world(), action, tracer());
+  const bool is_broken = breaks_connection(world(), action);
   const auto done = edit_timeline().perform(action, notes);
   if (!done) return done;
   mark_line(branch);
@@ -58,6 +60,9 @@ Result<void> RunStepper::perform(const sim::Action& action, std::vector<std::str
   printer ? printer->print(world(), outcome()) : observer_.after(world(), action);
   check_breakpoints(*this);
   const auto watched = watch_invariants();
+  if (is_broken) {
+    for (const DueFault& end : ends_of_recorded_watches(world(), action)) (void)inject(end);
+  }
   if (watched) return carry_out_conditions(process_program_replies(notes));
   // A fault whose event is this step would otherwise never fire.
   if (!has_old_endings(world()) && world().awaited_program() == 0) (void)carry_out_conditions({});
@@ -99,7 +104,7 @@ Result<void> RunStepper::inject(const DueFault& fault) {
     conditions().note_fired(std::move(fired), timeline());
     return {};
   }
-  note(text("now: {}", fault.line));
+  if (!fault.line.starts_with("lease ")) note(text("now: {}", fault.line));
   fired.actions = fault.actions->all.size();
   conditions().note_fired(std::move(fired), timeline());
   Result<void> out;
@@ -129,6 +134,10 @@ std::optional<sim::Action> RunStepper::next_action() const {
   if (conditions().endings().empty() || has_old_endings(world())) return world().next();
   const Nanos end = conditions().endings().first();
   const auto due = world().next_due();
+  if (const auto renewal = conditions().endings().next_renewal();
+      renewal && (!due || *due > std::max(*renewal, world().now())) &&
+      *renewal <= end + kSlack.value())
+    return sim::Wait{.until = std::max(*renewal, world().now())};
   if (due && *due <= end + kSlack.value()) return world().next();
   return sim::Wait{.until = end};
 }

@@ -64,14 +64,22 @@ struct FaultLayer {
   sim::Action covered;  // its value before this fault
 };
 
-// The pending ends of timed faults. Each undoes only what its fault did.
+// The pending ends of timed faults. Each undoes only what its fault did. Renewals at an interval wait here too, because
+// they follow the clock and the cursor in the same way.
 class FaultEndings {
  public:
   // Called for every fault and repair once it has succeeded. `before` is the world before its actions.
   void note(const PlainCommand& fault, const sim::World& before, Nanos now);
+  // Schedules the rest of `lease keep-alive --every`, whose latest renewal was due at `sent`.
+  void note_renewals(PlainCommand series, Nanos sent);
   bool empty() const { return all_.empty(); }
+  // Whether it has more than renewals.
+  bool has_faults() const;
+  // When the next renewal is due, if there is one.
+  std::optional<Nanos> next_renewal() const;
   // requires: !empty()
   Nanos first() const;
+  // requires: has_faults()
   Nanos last() const;
   // Removes the ends that are due, and adds them to `out`.
   void take_due(const sim::World& world, std::vector<DueFault>& out);

@@ -10,6 +10,7 @@
 #include "script/faults/fault_layers.h"
 #include "script/faults/fault_table.h"
 #include "script/requests/member_references.h"
+#include "script/requests/recorded_requests.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/world_lookups.h"
 
@@ -152,7 +153,31 @@ Nanos FaultEndings::first() const {
 }
 
 Nanos FaultEndings::last() const {
-  return std::ranges::max_element(all_, {}, &Ending::at)->at;
+  Nanos out;
+  for (const Ending& one : all_) {
+    if (!is_renewal_series(one.command)) out = std::max(out, one.at);
+  }
+  return out;
+}
+
+bool FaultEndings::has_faults() const {
+  return !std::ranges::all_of(all_, is_renewal_series, &Ending::command);
+}
+
+std::optional<Nanos> FaultEndings::next_renewal() const {
+  std::optional<Nanos> out;
+  for (const Ending& one : all_) {
+    if (is_renewal_series(one.command)) out = std::min(out.value_or(one.at), one.at);
+  }
+  return out;
+}
+
+void FaultEndings::note_renewals(PlainCommand series, Nanos sent) {
+  const std::uint64_t times = series.arguments.count("--times", 0);
+  if (times == 1) return;
+  if (times > 1) series.arguments.set("--times", std::to_string(times - 1));
+  const Nanos at = sent + series.arguments.duration("--every")->value();
+  all_.push_back({at, std::move(series)});
 }
 
 // A link that two timed faults have cut heals with the later one.
@@ -170,6 +195,7 @@ Actions FaultEndings::repairs(const std::vector<sim::Action>& parts,
 }
 
 void FaultEndings::take_due(const sim::World& world, std::vector<DueFault>& out) {
+  std::vector<PlainCommand> renewed;
   for (auto next = all_.begin(); next != all_.end();) {
     if (world.now() < next->at) {
       ++next;
@@ -177,6 +203,12 @@ void FaultEndings::take_due(const sim::World& world, std::vector<DueFault>& out)
     }
     const Ending ended = std::move(*next);
     next = all_.erase(next);
+    if (is_renewal_series(ended.command)) {
+      if (has_series_failed(ended.command, world)) continue;
+      out.push_back(due_fault(single_renewal(ended.command), world));
+      renewed.push_back(ended.command);
+      continue;
+    }
     if (ended.overlaps) {
       uncover(ended, static_cast<std::size_t>(next - all_.begin()), world, out);
       continue;
@@ -188,6 +220,7 @@ void FaultEndings::take_due(const sim::World& world, std::vector<DueFault>& out)
                                              sim::World(world).perform(due.actions->all.front()));
     if (is_possible || has_old_endings(world)) out.push_back(std::move(due));
   }
+  for (PlainCommand& series : renewed) note_renewals(std::move(series), world.now());
 }
 
 }  // namespace orrery::script

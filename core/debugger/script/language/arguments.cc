@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/strings/split.h"
 #include "script/language/text/duration.h"
+#include "script/language/text/result_reference.h"
 
 namespace orrery::script {
 
@@ -44,7 +45,8 @@ namespace {
 
 template <class Number>
 Number number_of(const Capture* capture, Number otherwise) {
-  if (capture == nullptr) return otherwise;
+  // Only the parser sees a reference, which is filled in before its command runs.
+  if (capture == nullptr || refers_to_revision(capture->text)) return otherwise;
   const std::string_view word = capture->text;
   const auto number = whole_number<Number>(word.substr(word.starts_with('#') ? 1 : 0));
   check(number.has_value(), "the placeholder has tested the number");

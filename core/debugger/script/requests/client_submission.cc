@@ -21,6 +21,7 @@
 #include "script/requests/etcdctl_plan.h"
 #include "script/requests/member_references.h"
 #include "script/requests/password_hashing.h"
+#include "script/requests/result_references.h"
 #include "server/membership/membership.h"
 #include "server/membership/peer_urls.h"
 #include "sim/hash_label.h"
@@ -148,7 +149,25 @@ client::Login login_of(const Arguments& arguments) {
   return {
       .name = user.substr(0, colon),
       .password = colon == std::string::npos ? "" : sim::without_hash_label(user.substr(colon + 1)),
-      .keeps_token = arguments.is_on("--keep-token")};
+      .keeps_token = arguments.is_on("--keep-token") || arguments.is_on("--recorded")};
+}
+
+// `auth login` asks for a token even if its client has one, which it then goes on using.
+Result<void> complete_login(client::BeginCall& call, const client::Client* client) {
+  auto* request = get_if<rpc::AuthenticateRequest>(get_if<rpc::AuthRequest>(&call.request));
+  if (request == nullptr) return {};
+  if (call.login.name.empty())
+    return fail(Errc::InvalidArgument, "`auth login` needs --user=NAME:PASSWORD");
+  request->name = call.login.name;
+  if (client == nullptr) return {};
+  for (const auto& [number, earlier] : client->calls()) {
+    if (earlier.login.keeps_token && earlier.login.name == call.login.name &&
+        !earlier.auth.token.empty()) {
+      call.login.keeps_token = false;
+      break;
+    }
+  }
+  return {};
 }
 
 // The single endpoint that was named, or 0 to let the client choose.
@@ -233,6 +252,8 @@ Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
     return fail(valid.error());
   const Endpoints& endpoints = whom->endpoints;
   call.login = login_of(typed.arguments);
+  if (const auto done = complete_login(call, sim::find_client(world, whom->client)); !done)
+    return fail(done.error());
   call.style = style_in(typed, world);
   if (typed.arguments.is_on("--cluster")) {
     call.endpoints = all_members(world);
@@ -375,7 +396,9 @@ Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& wor
       !fits && !has_earlier_meaning(world.config()))
     return fail(fits.error());
   name_announced_endpoints(typed.arguments, world);
-  return submitted(typed, world);
+  const auto filled = with_results_filled(typed, world);
+  if (!filled) return fail(filled.error());
+  return submitted(filled->value_or(typed), world);
 }
 
 Result<sim::Submit> parse_submission(std::string_view text_form, const sim::World& world) {

@@ -8,6 +8,7 @@
 #include "replay/scenario_replays.h"
 #include "script/console/syntax/parser.h"
 #include "script/scenario/exact_replay.h"
+#include "script/scenario/recording/recording_lines.h"
 
 namespace orrery::scenario {
 namespace {
@@ -179,6 +180,10 @@ class LineReplays : public explain::ScenarioReplays {
     recorded_.is_canceled = false;
   }
   std::size_t steps_played() const override { return recorded_.steps_played; }
+
+  std::vector<std::string> caveats(std::size_t step) const override {
+    return caveats_of(recorded_.lines, step);
+  }
 
   const PlayedLines* last() const { return last_.get(); }
 

@@ -6,6 +6,8 @@
 #include "base/text.h"
 #include "script/console/syntax/parser.h"
 #include "script/faults/step_events.h"
+#include "script/requests/recorded_requests.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scenario {
 namespace {
@@ -25,19 +27,50 @@ std::size_t first_after(const Records& records, std::size_t position) {
   return low;
 }
 
-LineResult clients_result(const UserLine& line, const WitnessedRun& run) {
+bool is_fired_at(std::size_t position, const WitnessedRun& run) {
+  return std::ranges::binary_search(run.fired, position, {}, &script::FiredFault::at);
+}
+
+// The later renewals of `lease keep-alive --every`, up to the next line that renews the lease from that client.
+void add_later_renewals(std::vector<std::size_t>& own, const WitnessedRun& run) {
   const auto& started = run.witness.started();
+  const auto call_of = [&](const result::StartedWork& work) {
+    const bool is_call = work.kind == result::StartedWork::Kind::Call;
+    return is_call ? sim::find_client(run.world, work.client)->calls().find(work.call) : nullptr;
+  };
+  const client::Call* first = own.empty() ? nullptr : call_of(started[own.front()]);
+  if (first == nullptr) return;
+  for (std::size_t i = own.front() + 1; i < started.size(); ++i) {
+    const client::Call* call =
+        started[i].client == started[own.front()].client ? call_of(started[i]) : nullptr;
+    if (call == nullptr || call->request != first->request) continue;
+    if (!is_fired_at(started[i].step - 1, run)) break;
+    own.push_back(i);
+  }
+}
+
+// As indexes into what the witness has seen started.
+std::vector<std::size_t> work_of_line(const UserLine& line, const WitnessedRun& run) {
+  const auto& started = run.witness.started();
+  std::vector<std::size_t> out;
+  for (std::size_t i = first_after(started, line.begin);
+       i < started.size() && started[i].step <= line.end; ++i) {
+    const std::size_t before = started[i].step - 1;
+    if (before == line.begin || !is_fired_at(before, run)) out.push_back(i);
+  }
+  const auto command = line.text.contains("--every") ? command_of(line) : fail(Errc::NotFound);
+  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+  if (plain != nullptr && script::is_renewal_series(*plain)) add_later_renewals(out, run);
+  return out;
+}
+
+LineResult clients_result(const UserLine& line, const WitnessedRun& run) {
   LineResult out;
   std::size_t all = 0;
   std::size_t alike = 0;
-  for (std::size_t i = first_after(started, line.begin);
-       i < started.size() && started[i].step <= line.end; ++i) {
-    if (std::ranges::count(run.fired, started[i].step - 1, &script::FiredFault::at) > 0 &&
-        started[i].step - 1 != line.begin) {
-      continue;
-    }
+  for (const std::size_t i : work_of_line(line, run)) {
     ++all;
-    result::ClientResult one = result::result_of(started[i], run.calls, run.witness);
+    result::ClientResult one = result::result_of(run.witness.started()[i], run.calls, run.witness);
     out.content = combine(combine(out.content, one.content), digest_of(one.kind));
     if (one.kind > out.client.kind) alike = 0;
     if (one.kind >= out.client.kind) ++alike;

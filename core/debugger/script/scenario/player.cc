@@ -7,6 +7,7 @@
 #include "script/console/syntax/parser.h"
 #include "script/requests/member_references.h"
 #include "script/requests/password_hashing.h"
+#include "script/requests/result_references.h"
 #include "script/scenario/own_snapshots.h"
 #include "sim/world_lookups.h"
 
@@ -63,11 +64,18 @@ void note_with_steps(UserLine& line, const script::CommandBody& body, const sim:
   const sim::CommandMark& mark = commands.back();
   const std::string meant = script::to_text(body);
   // The timeline has the password's hash, and so must everything else that is saved.
-  if (mark.line != meant && script::may_hold_password(body)) line.text = mark.line;
-  if (named_leader != 0) line.remark = text("leader is n{}", named_leader);
   const auto* plain = get_if<script::PlainCommand>(&body);
+  if (mark.line != meant && script::may_hold_password(body)) {
+    // The timeline's line has lost any references.
+    const auto filled = script::with_results_filled(*plain, timeline.world());
+    const auto hidden = !filled || *filled ? script::without_passwords(body, timeline.world())
+                                           : Result<script::CommandBody>(fail(Errc::NotFound));
+    if (!hidden || *hidden != body) line.text = hidden ? script::to_text(*hidden) : mark.line;
+  }
+  if (named_leader != 0) line.remark = text("leader is n{}", named_leader);
   line.is_recorded = (mark.line == meant || mark.line == line.text) && line.error.empty() &&
-                     plain != nullptr && !plain->arguments.has("PERIOD");
+                     plain != nullptr && !plain->arguments.has("PERIOD") &&
+                     !plain->arguments.has("--every");
 }
 
 std::optional<UserLine> line_of(const script::CommandBody& body, const std::string& typed) {

@@ -9,6 +9,8 @@
 #include "script/language/expression/evaluate.h"
 #include "script/scenario/mark_lines.h"
 #include "script/scenario/own_snapshots.h"
+#include "script/scenario/recording/recording.h"
+#include "script/scenario/recording/recording_lines.h"
 #include "script/scenario/standing_lines.h"
 #include "script/scenario/step_spelling.h"
 #include "sim/branches.h"
@@ -39,7 +41,8 @@ std::string refusal_for(const sim::Timeline& timeline, std::size_t position) {
   }
   if (holds_alternative<sim::Arrive>(action) ||
       sim::submitted<client::ExternalClientCommand>(action) != nullptr) {
-    return "Real clients took part in this run, and Orrery cannot make them act again.";
+    if (is_recording(timeline)) return std::string(kRealClientsRefusal);
+    return "Real members or their data took part in this run, so it cannot be played again.";
   }
   return {};
 }

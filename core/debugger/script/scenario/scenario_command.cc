@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/scenario/pasted_lines.h"
+#include "script/scenario/recording/recording_lines.h"
 
 namespace orrery::scenario {
 namespace {
@@ -70,6 +71,7 @@ Result<UserLines> edited_lines(const EditableScenario& scenario, const script::A
 
 Result<std::string> change_lines(EditableScenario& scenario, script::Interpreter& run,
                                  const script::Arguments& arguments, script::Outcome& outcome) {
+  if (arguments.has("convert")) return convert_recording(scenario, run, run.progress_callback());
   if (arguments.has("undo")) return scenario.undo(run, run.progress_callback());
   if (arguments.has("redo")) return scenario.redo(run, run.progress_callback());
   return edited_lines(scenario, arguments, outcome).and_then([&](UserLines lines) {
@@ -132,8 +134,12 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
   }
   if (auto done = catch_up(scenario, run); !done) return done;
   outcome.add(script::Piece::Kind::Output, listing(scenario, run), script::Piece::Wording::Free);
-  if (changes && !arguments.has("undo"))
-    note(text("{} changed", count_text(changed_results(scenario, run), "result")));
+  if (changes && !arguments.has("undo") && !arguments.has("convert")) {
+    const std::size_t changed = changed_results(scenario, run);
+    note(text("{} changed", count_text(changed, "result")));
+    if (changed > 0 && has_recorded_requests(scenario.lines()))
+      note(std::string(kProgramMayDiffer));
+  }
   note(scenario.refusal());
   if (!scenario.offered().empty()) {
     note(text("`scenario replay` adds what came later: {}", joined(scenario.offered(), "; ")));

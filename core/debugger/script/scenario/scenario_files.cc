@@ -11,6 +11,7 @@
 #include "script/language/text/scanner.h"
 #include "script/scenario/exact_replay.h"
 #include "script/scenario/expected_output.h"
+#include "script/scenario/recording/recording_lines.h"
 #include "script/scenario/scenario.h"
 #include "script/scenario/script_lines.h"
 #include "script/scenario/standing_lines.h"
@@ -138,6 +139,12 @@ Result<std::vector<std::string>> EditableScenario::script_lines(const script::In
     return fail(Errc::Budget, "saving the run as a script was canceled");
   };
   if (!follow(run, progress)) return canceled();
+  if (refusal_ == kRealClientsRefusal) {
+    script::Interpreter copy(timeline);
+    EditableScenario converted;
+    const auto done = convert_recording(converted, copy, progress);
+    return done ? converted.script_lines(copy, progress) : fail(done.error());
+  }
   Result<UserLines> lines = without_failures(run, this->lines(), progress);
   if (lines && refusal_.empty()) {
     // A loaded run has the settings that its lines ended with, and a line may have been left behind by a rewind.

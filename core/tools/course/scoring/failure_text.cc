@@ -25,7 +25,7 @@ script::Expression condition_of(const script::Command& command) {
     return until->expression("CONDITION");
   }
   const auto* expect = script::arguments_of(command.body, "expect");
-  if (expect == nullptr || expect->has("output")) return {};
+  if (expect == nullptr || !expect->has("ASSERTION")) return {};
   script::Expression assertion = expect->expression("ASSERTION");
   if (script::eventually_within(assertion)) assertion.nodes.pop_back();
   return assertion;

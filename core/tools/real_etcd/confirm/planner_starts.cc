@@ -8,6 +8,7 @@
 #include "compat/release.h"
 #include "datadir/member_identity.h"
 #include "real_etcd/confirm/planner.h"
+#include "script/console/release_options.h"
 #include "script/language/expression/evaluate.h"
 #include "script/requests/client_submission.h"
 
@@ -42,7 +43,7 @@ Result<void> Planner::start(const script::Cluster& cluster) {
     return unmapped(
         "real etcd cannot switch off a safety rule, so `cluster --without` is not supported");
   }
-  const auto flags = server::etcd_arguments(cluster.flags);
+  const auto flags = server::etcd_arguments(script::without_latency_flag(cluster.flags));
   if (!flags) return fail(flags.error());
   auto done = play();
   if (!done) return done;

@@ -111,7 +111,7 @@ bool Baseline::play_waits(scenario::LinePlayer& player, const TrialEnd& end, Fau
   };
   if (end.waits) return out.is_playable = out.is_playable && std::ranges::all_of(*end.waits, play);
   const script::FaultEndings& endings = player.run().conditions().endings();
-  if (!endings.empty() &&
+  if (endings.has_faults() &&
       !play(wait_for(endings.last() + kAfterFault.value() - player.world().now().value())))
     return false;
   return (!settles_ || play("settle")) &&

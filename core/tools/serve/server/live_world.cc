@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "script/console/release_options.h"
 #include "script/runs/run_file.h"
 #include "sim/world_lookups.h"
 
@@ -53,12 +54,7 @@ bool all_are_published(const sim::World& world) {
 
 server::Settings live_settings() {
   server::Settings settings;
-  settings.network.link_latency = Nanos(0);
-  settings.network.link_jitter = Nanos(0);
-  settings.network.call_latency = Nanos(0);
-  // A nonzero latency makes the fsync run after all other work at the same instant, so that simultaneous writes share
-  // it.
-  settings.disk.fsync_latency = Nanos(1);
+  script::remove_latencies(settings);
   settings.watches.progress_interval = seconds(600);
   // The passwords are real, so they get the cost that etcd uses.
   settings.users.bcrypt_cost = 10;

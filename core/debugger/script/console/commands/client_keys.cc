@@ -119,11 +119,21 @@ Result<client::ClientCommand> begin_txn(const Arguments& arguments) {
   return asks(std::move(request));
 }
 
+constexpr FlagRow kResultNameFlag{
+    "name", '\0', "NAME", "", "name of the result, for references such as --rev={NAME.rev}",
+    "",     "",   1};
+
+constexpr FlagRow placed_first(FlagRow flag) {
+  flag.place = -1;
+  return flag;
+}
+
 constexpr std::array kPutFlags{
     FlagRow{"lease", '\0', "LEASE", "", "attach the key to this lease", "0"},
     FlagRow{"prev-kv", '\0', "", "", "also return the previous key-value pair"},
     FlagRow{"ignore-value", '\0', "", "", "keep the key's current value and change only its lease"},
     FlagRow{"ignore-lease", '\0', "", "", "keep the key's current lease and change only its value"},
+    kResultNameFlag,
 };
 
 constexpr std::array kGetFlags{
@@ -145,17 +155,20 @@ constexpr std::array kGetFlags{
             "0"},
     FlagRow{"min-create-rev", '\0', "REVISION", "", "omit keys created before this revision", "0"},
     FlagRow{"max-create-rev", '\0', "REVISION", "", "omit keys created after this revision", "0"},
+    kResultNameFlag,
 };
 
 constexpr std::array kDelFlags{
     FlagRow{"prefix", '\0', "", "", "match all keys with the prefix KEY"},
     FlagRow{"from-key", '\0', "", "", "match all keys greater than or equal to KEY"},
     FlagRow{"prev-kv", '\0', "", "", "also return the deleted key-value pairs"},
+    kResultNameFlag,
 };
 
 constexpr std::array kTxnFlags{
     FlagRow{"interactive", 'i', "", "",
             "read the transaction from the following lines, as etcdctl does"},
+    placed_first(kResultNameFlag),
 };
 
 constexpr std::array kKeyCommands{

@@ -30,7 +30,12 @@ Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
     return asks(
         LeaseRequest(rpc::LeaseTimeToLiveRequest{.id = id, .keys = arguments.is_on("--keys")}));
   }
-  if (arguments.is_on("--once")) return asks(LeaseRequest(rpc::LeaseKeepAliveRequest{.id = id}));
+  if (arguments.has("--times") && !arguments.has("--every"))
+    return fail_at(arguments.place(), "--times needs --every, the time between two renewals");
+  if (arguments.duration("--every").value_or(millis(1)) < millis(1))
+    return fail_at(arguments.find("--every")->place, "expected at least 1ms for --every");
+  if (arguments.is_on("--once") || arguments.has("--every"))
+    return asks(LeaseRequest(rpc::LeaseKeepAliveRequest{.id = id}));
   return client::BeginProgram{.line = {},
                               .via = 0,
                               .name = arguments.text("--name"),
@@ -106,6 +111,7 @@ Result<client::ClientCommand> begin_role(const Arguments& arguments) {
 Result<client::ClientCommand> begin_auth(const Arguments& arguments) {
   if (arguments.has("enable")) return asks(AuthRequest(rpc::AuthEnableRequest{}));
   if (arguments.has("disable")) return asks(AuthRequest(rpc::AuthDisableRequest{}));
+  if (arguments.has("login")) return asks(AuthRequest(rpc::AuthenticateRequest{}));
   return asks(AuthRequest(rpc::AuthStatusRequest{}));
 }
 
@@ -175,8 +181,16 @@ constexpr std::array kLeaseFlags{
     FlagRow{"keys", '\0', "", "", "`timetolive` only: list the attached keys", "", "timetolive"},
     FlagRow{"once", '\0', "", "", "`keep-alive` only: renew once; fail if the lease has expired",
             "", "keep-alive"},
-    FlagRow{"name", '\0', "NAME", "", "`keep-alive` only: name of the client that renews the lease",
+    FlagRow{"every", '\0', "DURATION", "",
+            "`keep-alive` only: renew now and then at this interval, each time with a request of "
+            "its own, until one fails",
             "", "keep-alive"},
+    FlagRow{"times", '\0', "N", "", "with --every: renew this many times, even if some fail", "",
+            "keep-alive"},
+    FlagRow{"name", '\0', "NAME", "",
+            "with `grant`, name of the lease, for references such as --lease={NAME.id}; with "
+            "`keep-alive`, name of the client that renews it",
+            "", "grant keep-alive"},
 };
 
 constexpr std::array kUserFlags{
@@ -245,8 +259,9 @@ constexpr std::array kServiceCommands{
         .begin = begin_role,
         .is_call = true},
     CommandRow{.name = "auth",
-               .usage = "(enable | disable | status)",
-               .help = "enables or disables authentication, or prints its status",
+               .usage = "(enable | disable | status | login)",
+               .help = "enables or disables authentication, or prints its status. `login` only "
+                       "asks for the token of --user",
                .example = "auth enable",
                .begin = begin_auth,
                .is_call = true},

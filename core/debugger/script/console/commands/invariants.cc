@@ -2,11 +2,14 @@
 #include <algorithm>
 #include <array>
 
+#include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/time_limit.h"
 #include "script/console/interpreter.h"
+#include "script/console/shell/pasted_results.h"
 #include "script/console/show/history_terms.h"
 #include "script/language/text/duration.h"
 
@@ -30,6 +33,24 @@ Result<void> expect_output(Interpreter& on, const Arguments& arguments) {
                                       shown(differ.in1, lines)));
 }
 
+Result<void> expect_pasted(Interpreter& on, const std::string& pasted) {
+  const client::Call* call = on.last_request().call(on.world());
+  // What these print is about the machines.
+  const bool only_outcome =
+      call != nullptr && (call->each || holds_alternative<rpc::ClusterRequest>(call->request) ||
+                          holds_alternative<rpc::MaintenanceRequest>(call->request));
+  const auto printed = [&] { return on.last_request().output(on.world(), ""); };
+  // A watch gets the events of the past when its member next looks for watchers that are behind.
+  if (call == nullptr && (pasted.empty() || !agrees_with_pasted(printed(), pasted, false))) {
+    const auto stop = on.advance(stop_when::Never{}, on.world().now() + millis(300).value());
+    if (!stop) return fail(stop.error());
+  }
+  const std::string own = printed();
+  if (agrees_with_pasted(own, pasted, only_outcome)) return {};
+  return fail(Errc::Expectation, text("differs from the pasted output: the simulator prints {}",
+                                      own.empty() ? "nothing" : excerpt(trimmed(own))));
+}
+
 Result<void> expect_eventually(Interpreter& on, const Expression& invariant, Nanos within) {
   const auto stop =
       on.advance(stop_when::Holds{invariant}, time_limit_after(on.world().now(), within));
@@ -41,6 +62,7 @@ Result<void> expect_eventually(Interpreter& on, const Expression& invariant, Nan
 
 Result<void> expect(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("output")) return expect_output(on, arguments);
+  if (arguments.has("pasted")) return expect_pasted(on, arguments.text("VALUE"));
   const Expression invariant = arguments.expression("ASSERTION");
   if (auto checked = check_messages_in(invariant, on.world()); !checked) return checked;
   if (const auto within = eventually_within(invariant))
@@ -83,14 +105,16 @@ constexpr std::array kAlwaysFlags{
 };
 
 constexpr std::array kInvariantCommands{
-    CommandRow{.name = "expect",
-               .traits = {Trait::Checks},
-               .usage = "(output [WATCH] | ASSERTION)",
-               .block = Block::Output,
-               .help = "asserts that a condition is true. `expect output` compares the following "
-                       "script lines with the output of WATCH or the last client command",
-               .example = "expect all m: m.applied == n1.applied",
-               .act = expect},
+    CommandRow{
+        .name = "expect",
+        .traits = {Trait::Checks},
+        .usage = "(output [WATCH] | pasted VALUE | ASSERTION)",
+        .block = Block::Output,
+        .help = "asserts that a condition is true. `expect output` compares the following "
+                "script lines with the output of WATCH or the last client command. `expect pasted` "
+                "compares that with what a real cluster printed, apart from IDs and revisions",
+        .example = "expect all m: m.applied == n1.applied",
+        .act = expect},
     CommandRow{.name = "always",
                .usage = "NAME: CONDITION",
                .flags = kAlwaysFlags,

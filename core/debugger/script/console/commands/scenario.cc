@@ -43,10 +43,10 @@ constexpr std::array kScenarioCommands{
         .traits = {Trait::Searches, Trait::Branches},
         .usage =
             "[edit LINE TEXT | insert LINE TEXT | move LINE LINE | delete LINE | undo | redo | "
-            "replay]",
+            "replay | convert]",
         .help = "lists the lines of this run with their results, or changes one and plays "
                 "the later lines again. After an action in the past, `replay` adds the "
-                "lines that came later",
+                "lines that came later. `convert` starts a new run from the calls of real clients",
         .example = "scenario insert 3 crash leader for 2s",
         .act = ask_scenario},
     CommandRow{.name = "outcomes",

@@ -43,9 +43,11 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   config.members = cluster.members;
   config.version = binaries->release.line;
   config.patch = binaries->release.patch;
-  const auto settings = server::with_flags(config.settings, cluster.flags);
+  const server::ServerFlags etcd_flags = without_latency_flag(cluster.flags);
+  const auto settings = server::with_flags(config.settings, etcd_flags);
   if (!settings) return fail(settings.error());
   config.settings = *settings;
+  if (etcd_flags != cluster.flags) remove_latencies(config.settings);
   config.bugs = std::move(binaries->bugs);
   config.omitted_rules = std::move(*omitted);
   config.program = cluster.program;
@@ -81,11 +83,12 @@ Result<CommandBody> cluster(const Arguments& arguments) {
   if (members > 9) {
     return fail_at(arguments.find("N")->place, "expected at most 9 members");
   }
-  const auto flags = server_flags_in(arguments);
+  auto flags = server_flags_in(arguments);
   if (!flags) return fail(flags.error());
   if (const auto settings = server::with_flags({}, *flags); !settings) {
     return fail_at(arguments.place(), settings.error().detail);
   }
+  if (arguments.text("--latency") == "none") flags->push_back({std::string(kLatencyFlag), "none"});
   const auto program = program_named_in(arguments);
   if (!program) return fail_at(arguments.place(), program.error().detail);
   return Cluster{.members = static_cast<std::uint32_t>(members),
@@ -186,6 +189,8 @@ Result<void> quit(Interpreter& on, const Arguments& /*none*/) {
 constexpr std::array kClusterFlags = with_member_flags(std::array{
     FlagRow{"without", '\0', "RULES", "", "switch off these safety rules"},
     FlagRow{"seed", '\0', "COUNT", "", "seed of the random number generator"},
+    FlagRow{kLatencyFlag, '\0', "", "usual none",
+            "with `none`, messages and fsyncs take no time, as in `orrery serve`"},
     FlagRow{"program", '\0', "TEXT", "",
             "shell command that starts your own Raft implementation as a member, such as \"python3 "
             "node.py\""},

@@ -176,6 +176,9 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   const auto stop = on.advance(stop_when::Never{}, until);
   if (!stop) return fail(stop.error());
   if (*stop == RunStop::Budget) return on.out_of_budget("run " + duration_text(duration));
+  if (arguments.is_on("--exact") && *stop != RunStop::Break && on.world().now() < until) {
+    if (auto waited = on.perform(sim::Wait{.until = until}); !waited) return waited;
+  }
   const std::uint64_t steps = on.world().steps() - before;
   const auto due = on.world().next_due();
   if (steps == 0) on.stay_idle(until - on.world().now().value());
@@ -290,6 +293,11 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
                    comparison_sides(goal, terms)));
 }
 
+constexpr std::array kRunFlags{
+    FlagRow{"exact", '\0', "", "",
+            "move the clock to the end of DURATION, and not only to the last step before it"},
+};
+
 constexpr std::array kEnabledFlags{
     FlagRow{"why-not", '\0', "", "", "also list the blocked actions and what they are waiting for"},
 };
@@ -334,6 +342,7 @@ constexpr std::array kSteppingCommands{
     CommandRow{.name = "run",
                .traits = {Trait::Waits},
                .usage = "DURATION",
+               .flags = kRunFlags,
                .help = "runs the simulation for DURATION of virtual time",
                .example = "run 2s",
                .act = run},

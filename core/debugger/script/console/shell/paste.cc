@@ -35,8 +35,8 @@ std::string without_place(const Error& error) {
 std::string script_line(const CommandBody& body, const SourceLine& read, std::string_view typed) {
   const std::string spelled(trimmed(read.text));
   const SourceLine line{read.file, read.number, spelled};
-  if (typed.contains(spelled) && !spelled.contains('\n') && block_of(line) == Block::None &&
-      !has_shell_syntax(line)) {
+  if (typed.contains(spelled) && !spelled.contains(" --cert") && !spelled.contains('\n') &&
+      block_of(line) == Block::None && !has_shell_syntax(line)) {
     const auto same = parse_command(line);
     if (same && same->body == body) return spelled;
   }
@@ -55,11 +55,12 @@ std::string_view comment_at_end(std::string_view line) {
 class PasteReader {
  public:
   PasteReader(std::string_view pasted, Shell& shell, InputContext context)
-      : lines_(lines_of("line", pasted)), shell_(shell), context_(context) {}
+      : lines_(lines_of("line", with_line_feeds(pasted))), shell_(shell), context_(context) {}
 
   Paste read() {
     transcript_.begin_paste(lines_);
     while (at_ < lines_.size()) take(transcript_.take(lines_[at_++]));
+    end_output(false);
     mark_lone_comments();
     if (output_lines_ > 0)
       note(text("left out as pasted output: {}", count_text(output_lines_, "line")));
@@ -71,6 +72,16 @@ class PasteReader {
     if (std::ranges::count(out_.notes, message) == 0) out_.notes.push_back(std::move(message));
   }
 
+  void end_output(bool is_at_prompt) {
+    std::string check = shell_.finish_output(is_at_prompt);
+    const std::size_t lines = std::exchange(unfinished_output_, 0);
+    if (check.empty() || !context_.keeps_results) {
+      output_lines_ += lines;
+    } else {
+      out_.lines.push_back({std::move(check)});
+    }
+  }
+
   void take(TranscriptEntry entry) {
     const bool is_output = entry.kind == TranscriptEntry::Kind::Output;
     if (entry.resembles_command) {
@@ -78,9 +89,10 @@ class PasteReader {
                 excerpt(entry.line.text)));
     }
     if (is_output) {
-      output_lines_ += entry.line.is_blank() ? 0U : 1U;
-      return;
+      unfinished_output_ += entry.line.is_blank() ? 0U : 1U;
+      return shell_.results().take_output(entry.line.text);
     }
+    if (entry.has_prompt || !entry.line.is_blank()) end_output(entry.has_prompt);
     if (is_empty_line(entry.line)) {
       if (entry.resembles_command) commented_.push_back(out_.lines.size());
       if (!entry.line.is_blank()) out_.lines.push_back({entry.bare_text()});
@@ -206,12 +218,18 @@ class PasteReader {
       if (!notes) return fail(notes.error());
       for (const std::string& one : *notes) note(one);
     }
-    if (const auto* cluster = get_if<Cluster>(&parsed->body)) context_.members = cluster->members;
+    shell_.results().take_command(parsed->body, entry.has_prompt && command.prints_as_it_is());
+    if (const auto* cluster = get_if<Cluster>(&parsed->body)) {
+      context_.members = cluster->members;
+      context_.has_auth = false;
+    }
+    if (const Arguments* auth = arguments_of(parsed->body, "auth"))
+      context_.has_auth = auth->has("enable") || (context_.has_auth && !auth->has("disable"));
     if (!holds_alternative<Cluster>(parsed->body)) context_.empty_run.reset();
     if (context_.empty_run) ++*context_.empty_run;
     const auto* plain = get_if<PlainCommand>(&parsed->body);
     may_have_failed_ = may_have_failed_ || plain == nullptr || plain->row->name != "run";
-    if (!command.filters.empty() || command.output == Destination::Nowhere)
+    if (!command.prints_as_it_is())
       note("ignored the filters and redirections of output, which only `orrery console` applies");
     out_.lines.push_back({script_line(parsed->body, *command.line, entry.line.text)});
     return {};
@@ -231,7 +249,8 @@ class PasteReader {
   TranscriptReader transcript_;
   bool may_have_failed_ = false;        // the last command of the current list
   std::vector<std::size_t> commented_;  // the comments in `out_` that are etcdctl commands
-  std::size_t output_lines_ = 0;
+  std::size_t output_lines_ = 0;        // that no line keeps
+  std::size_t unfinished_output_ = 0;   // lines of the last command
   Paste out_;
 };
 
@@ -273,6 +292,13 @@ Result<std::vector<std::string>> apply_prompt_rules(Command& command, const Shel
   auto* plain = get_if<PlainCommand>(&command.body);
   if (plain == nullptr) return {};
   if (const auto checked = refuse_misplaced_flags(*plain); !checked) return fail(checked.error());
+  if (const Capture* certificate = plain->arguments.find(kUserInCertificate);
+      certificate != nullptr && context.has_auth) {
+    return fail_at(command.place,
+                   text("with --cert and no --user, etcd takes the user from the certificate {}, "
+                        "which the simulator cannot read; add --user=NAME:PASSWORD for that user",
+                        excerpt(certificate->text)));
+  }
   if (context.place == InputPlace::OldRun) mark_as_etcdctl(*plain->row, plain->arguments);
   if (plain->row->name != "scenario" || !plain->arguments.has("TEXT")) return {};
   // This also bounds the recursion.
@@ -280,6 +306,18 @@ Result<std::vector<std::string>> apply_prompt_rules(Command& command, const Shel
     return fail_at(command.place, "`scenario` cannot be a line of a scenario");
   context.is_in_scenario = true;
   return translate_scenario_text(plain->arguments, shell, context);
+}
+
+std::string with_line_feeds(std::string_view lines) {
+  std::string out(lines);
+  for (std::size_t at = 0; at < out.size(); ++at) {
+    if (out[at] == '\r' && at + 1 < out.size() && out[at + 1] != '\n') out[at] = '\n';
+    const bool opens_quote =
+        is_quote(out[at]) && (at == 0 || out[at - 1] == ' ' || out[at - 1] == '=');
+    const std::size_t end = opens_quote ? closing_quote(out, at + 1, out[at]) : at;
+    if (end < out.size()) at = end;
+  }
+  return out;
 }
 
 std::string unquoted_lines(const std::string& argument) {

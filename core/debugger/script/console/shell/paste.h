@@ -29,6 +29,8 @@ struct InputContext {
   std::uint32_t members = 3;
   bool is_in_scenario = false;                  // the text is the argument of `scenario`
   std::optional<std::uint64_t> empty_run = {};  // as in Shell::read()
+  bool has_auth = false;                        // the cluster has authentication enabled
+  bool keeps_results = true;                    // pasted output becomes lines (pasted_results.h)
 };
 
 struct PastedLine {
@@ -54,6 +56,9 @@ Paste read_paste(std::string_view pasted, InputContext context);
 // Errors: a flag of another subcommand, which scripts have always ignored, or a marked line in that text.
 Result<std::vector<std::string>> apply_prompt_rules(Command& command, const Shell& shell,
                                                     InputContext context);
+
+// Some terminals and editors end a line with a carriage return alone. One inside quotes is data, and stays.
+std::string with_line_feeds(std::string_view lines);
 
 // Several lines come as one quoted word, with \n between them.
 std::string unquoted_lines(const std::string& argument);

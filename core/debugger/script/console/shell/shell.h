@@ -12,6 +12,7 @@
 
 #include "base/result.h"
 #include "script/console/shell/etcd_line.h"
+#include "script/console/shell/pasted_results.h"
 #include "script/console/shell/shell_command_translation.h"
 #include "script/console/shell/shell_pipeline.h"
 #include "script/console/shell/shell_substitution.h"
@@ -28,6 +29,8 @@ struct ShellCommand {
   Destination errors = Destination::Terminal;
   RunsIf runs_if = RunsIf::Always;
   int exit_status = 0;  // of a pipeline without a `line`
+
+  bool prints_as_it_is() const { return filters.empty() && output != Destination::Nowhere; }
 };
 
 struct ShellLine {
@@ -64,6 +67,11 @@ class Shell {
   // Sets $?. Without a status, a line that uses it is refused.
   void take_status(std::optional<int> exit_status);
 
+  // What the transcripts at this prompt have shown of a real cluster.
+  PastedResults& results() { return results_; }
+  // See PastedResults::finish().
+  std::string finish_output(bool is_at_prompt) { return results_.finish(machines_, is_at_prompt); }
+
  private:
   bool uses_variable(const SourceLine& line) const;
   void use_cluster_size(std::uint32_t members);
@@ -78,6 +86,7 @@ class Shell {
   bool may_restart_ = false;  // the run has no steps, and the user has not configured its cluster
   ExampleHosts machines_{0};
   std::uint32_t members_ = 0;
+  PastedResults results_;
 };
 
 }  // namespace orrery::script

@@ -25,7 +25,7 @@ std::string_view without_folder(std::string_view program) {
 }
 
 bool is_etcdctl(std::string_view word) {
-  return without_folder(word) == "etcdctl";
+  return without_folder(word) == "etcdctl" || without_folder(word) == "etcdctl.exe";
 }
 
 // Wrappers that run another program, as in `docker exec etcd etcdctl ...`.
@@ -149,6 +149,9 @@ class EtcdctlLine {
     } else if (name == "--password") {
       password_ = value_of(argv, at);
       is_changed_ = true;
+    } else if (name == "--cert") {
+      certificate_ = value_of(argv, at);
+      is_changed_ = true;
     } else if (const FlagRow* left_out = find_connection_flag(name)) {
       if (!left_out->is_switch()) (void)value_of(argv, at);
       is_changed_ = true;
@@ -205,10 +208,19 @@ class EtcdctlLine {
     const bool has_user = !user_.empty();
     const std::string user = has_user ? user_ : variable("ETCDCTL_USER");
     const std::string password = password_.empty() ? variable("ETCDCTL_PASSWORD") : password_;
-    if (user.empty()) return;
+    if (user.empty()) return add_certificate();
     const bool is_whole = user.contains(':') || password.empty();
     if (has_user && is_whole) return keep(user_raw_);
     change("--user=" + word_text(is_whole ? user : user + ":" + password));
+  }
+
+  // Without a user, the certificate says who sends the request.
+  void add_certificate() {
+    const std::string file = certificate_.empty() ? variable("ETCDCTL_CERT") : certificate_;
+    const CommandRow* row = row_of({.file = "", .number = 1, .text = "etcdctl" + text_});
+    if (file.empty() || row == nullptr || !row->is_call) return;
+    text_.insert(0, " --cert=" + word_text(file));
+    is_changed_ = true;
   }
 
   void add_environment() {
@@ -263,6 +275,7 @@ class EtcdctlLine {
   std::string user_raw_;
   std::string password_;
   std::string timeout_;
+  std::string certificate_;
   Variables restore_flags_;
   bool is_restore_ = false;
   bool is_in_background_ = false;  // the "&" must stay behind the flags that are added

@@ -4,7 +4,9 @@
 #include <array>
 #include <vector>
 
+#include "base/strings/ascii.h"
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "script/console/shell/shell.h"
 #include "script/console/syntax/command_table.h"
 
@@ -32,6 +34,27 @@ std::size_t arrow_prompt_length(std::string_view line, std::size_t begin) {
   if (line.substr(at).starts_with("git:(")) at = behind_word_and_blanks(line, at);
   if (line.substr(at).starts_with("\u2717")) at = behind_word_and_blanks(line, at);
   return at;
+}
+
+// cmd.exe prints no space after its sign.
+std::size_t windows_prompt_length(std::string_view line) {
+  const std::string_view head = trimmed(line.substr(0, line.find('>')));
+  const bool has_drive = head.size() > 2 && is_letter(head[0]) && head.substr(1).starts_with(":\\");
+  const bool is_powershell =
+      head == "PS" || (head.starts_with("PS ") && head.find_first_of("\\/~") != head.npos);
+  if (!line.contains('>') || (!has_drive && !is_powershell)) return 0;
+  const std::size_t end = line.find('>') + 1;
+  return end + (line.substr(end).starts_with(' ') ? 1 : 0);
+}
+
+// "$env:NAME = VALUE" or "set NAME=VALUE"
+std::string as_posix_assignment(std::string_view line) {
+  const std::size_t equals = line.find('=');
+  const std::size_t name = line.starts_with("$env:") ? 5 : 4;
+  if (equals == line.npos || (!line.starts_with("$env:") && !line.starts_with("set ")))
+    return std::string(line);
+  return text("export {}={}", trimmed(line.substr(name, equals - name)),
+              trimmed(line.substr(equals + 1)));
 }
 
 // Whether the text before a prompt's sign names a user, a host, a folder or a shell.
@@ -79,6 +102,7 @@ std::size_t prompt_length(std::string_view line) {
                                                    "\u276f", "\u00bb", "\u03bb"};
   const std::size_t begin = std::min(line.find_first_not_of(" \t"), line.size());
   if (const std::size_t length = arrow_prompt_length(line, begin)) return length;
+  if (const std::size_t length = windows_prompt_length(line)) return length;
   for (std::size_t at = begin; at < std::min(line.size(), kLongestShellPrompt); ++at) {
     for (const std::string_view sign : kSigns) {
       const std::size_t end = at + sign.size();
@@ -91,7 +115,31 @@ std::size_t prompt_length(std::string_view line) {
   return 0;
 }
 
+bool has_windows_prompt(std::string_view line) {
+  return windows_prompt_length(line) > 0;
+}
+
+std::string as_posix_command(std::string_view line) {
+  std::string typed = as_posix_assignment(trimmed(line));
+  const std::string_view program = leading_word(typed);
+  if (program.ends_with("etcdctl") || program.ends_with("etcdctl.exe"))
+    typed.replace(0, program.size(), "etcdctl");
+  std::string out;
+  char quote = '\0';
+  for (std::size_t at = 0; at < typed.size(); ++at) {
+    const char c = typed[at];
+    if ((c == '"' || c == '\'') && (quote == '\0' || quote == c)) quote = quote == c ? '\0' : c;
+    const bool escapes = quote != '\'' && (c == '`' || (c == '^' && at + 1 == typed.size()));
+    if (c == '\\' && quote != '\'') out += c;
+    out += escapes ? '\\' : c;
+    if (c == '$' && quote != '\'' && typed.compare(at + 1, 4, "env:") == 0) at += 4;
+  }
+  return out;
+}
+
 std::size_t continuation_prompt_length(std::string_view line) {
+  if (line.starts_with(">> ")) return 3;
+  if (line.starts_with("More? ")) return 6;
   constexpr std::array<std::string_view, 8> kStates{"",     "quote",  "dquote", "heredoc",
                                                     "pipe", "cmdand", "cmdor",  "heredocd"};
   const std::size_t sign = line.find('>');

@@ -88,7 +88,8 @@ void TranscriptEntry::add_line(std::string_view more) {
     has_continuation_prompts = prompt > 0 && (has_prompt || kind == Kind::Doubtful);
   if (more.ends_with('\r')) more.remove_suffix(1);
   line.text += '\n';
-  line.text += more.substr(has_continuation_prompts ? std::min(prompt, more.size()) : 0);
+  more.remove_prefix(has_continuation_prompts ? std::min(prompt, more.size()) : 0);
+  line.text += is_for_windows ? as_posix_command(more) : std::string(more);
 }
 
 std::string TranscriptEntry::bare_text() const {
@@ -175,6 +176,10 @@ TranscriptEntry TranscriptReader::after_prompt(SourceLine line, std::size_t prom
   if (is_in_value && trimmed(std::string_view(line.text).substr(prompt)).empty())
     return output_entry(std::move(line));
   TranscriptEntry entry{.line = std::move(line), .has_prompt = true};
+  entry.is_for_windows = has_windows_prompt(entry.line.text);
+  if (entry.is_for_windows)
+    entry.line.text.replace(prompt, std::string::npos,
+                            as_posix_command(entry.line.text.substr(prompt)));
   entry.line.text.replace(0, prompt, std::string(std::max<std::size_t>(prompt, 2) - 2, ' ') + "$ ");
   if (entry.line.text.ends_with("^C")) return doubted(std::move(entry), kCanceledLine);
   if (is_in_value) return doubted(std::move(entry), kMayBeInValue);

@@ -23,6 +23,7 @@ struct TranscriptEntry {
   std::string doubt = {};          // why it is doubtful, and what to do
   std::uint32_t continuations = 0;
   bool has_continuation_prompts = false;
+  bool is_for_windows = false;  // its lines are rewritten for a POSIX shell
 
   // Whether the next line belongs to this one.
   bool is_unfinished() const;

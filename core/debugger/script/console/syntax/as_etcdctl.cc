@@ -34,6 +34,8 @@ Result<void> take_connection_flags(Arguments& arguments) {
     const std::string user = arguments.text("--user");
     if (!user.contains(':')) arguments.set("--user", text("{}:{}", user, password->text));
   }
+  if (arguments.has("--cert") && !arguments.has("--user"))
+    arguments.set(kUserInCertificate, arguments.text("--cert"));
   for (const FlagRow& flag : connection_flags()) arguments.leave_out(text("--{}", flag.name));
   return {};
 }
@@ -57,7 +59,7 @@ bool differs_as_etcdctl(const CommandRow& row, const Arguments& arguments) {
 
 void mark_as_etcdctl(const CommandRow& row, Arguments& arguments) {
   // etcdctl always watches with clientv3.WithRequireLeader.
-  if (row.name == "watch" && !arguments.has("--require-leader"))
+  if (row.name == "watch" && !arguments.has("--require-leader") && !arguments.is_on("--recorded"))
     arguments.set("--require-leader", "true");
   if (differs_as_etcdctl(row, arguments)) arguments.set(kAsEtcdctl, "true");
 }
@@ -81,7 +83,8 @@ PlainCommand without_implied_flags(PlainCommand command, std::uint32_t model) {
   const bool is_earlier = has_earlier_meaning(model);
   if (is_earlier && !arguments.has(kAsEtcdctl) && arguments.integer("--ttl", 0) == 60)
     arguments.leave_out("--ttl");
-  if (arguments.is_on("--require-leader") != is_earlier) arguments.leave_out("--require-leader");
+  if (arguments.is_on("--require-leader") != is_earlier && !arguments.is_on("--recorded"))
+    arguments.leave_out("--require-leader");
   if (!is_earlier) arguments.leave_out(kAsEtcdctl);
   return command;
 }

@@ -13,6 +13,8 @@ namespace orrery::script {
 
 // The argument that a marked command has. It cannot be typed as a flag.
 inline constexpr std::string_view kAsEtcdctl = "--etcdctl";
+// The argument of a command that had --cert and no --user, with the certificate's file. It cannot be typed either.
+inline constexpr std::string_view kUserInCertificate = "--user-in-certificate";
 
 // etcdctl's flags for making a connection, which `help` does not list. Only a line that names etcdctl takes them.
 std::span<const FlagRow> connection_flags();

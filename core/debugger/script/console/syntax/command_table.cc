@@ -19,6 +19,9 @@ constexpr std::array kClientFlags{
     FlagRow{"command-timeout", '\0', "TIME", "",
             "how long the client waits for the response, retries included (default: 5s). As in "
             "etcdctl, it does not limit a watch, a lock or an election"},
+    FlagRow{"recorded", '\0', "", "",
+            "the request repeats what a real client sent: its client stays logged in and does not "
+            "resume a watch, and sharing the run gives it pseudonyms"},
     FlagRow{"client", '\0', "CLIENT", "",
             "the client that sends the request (or start the line with \"as c2:\")"},
     FlagRow{"background", '\0', "", "",

@@ -102,6 +102,7 @@ std::string call_text(const CommandRow& row, const Arguments& arguments) {
   if (arguments.is_on("--keep-token")) out += " --keep-token";
   if (arguments.has("--command-timeout"))
     out += " --command-timeout=" + arguments.text("--command-timeout");
+  if (arguments.is_on("--recorded")) out += " --recorded";
   if (arguments.has("--client")) out += " --client=" + arguments.text("--client");
   if (row.block == Block::Txn) out += " if " + to_text(parse_txn(arguments).value_or(TxnParts()));
   if (const std::string last = arguments.text("TEXT"); !last.empty()) out += " " + last;

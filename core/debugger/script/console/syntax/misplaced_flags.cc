@@ -22,10 +22,8 @@ Result<void> refuse_misplaced_flags(const PlainCommand& command) {
       owners.push_back(text("`{} {}`", command.row->name, word));
     }
     if (belongs || owners.empty()) continue;
-    const bool names_lease = flag.name == "name" && arguments.has("grant");
     return fail_at(given->place,
-                   text("--{} applies only to {}; {}", flag.name, joined(owners, " and "),
-                        names_lease ? "leases are named L1, L2, ..." : "remove it"));
+                   text("--{} applies only to {}; remove it", flag.name, joined(owners, " and ")));
   }
   return {};
 }

@@ -13,6 +13,7 @@
 #include "script/console/syntax/script.h"
 #include "script/language/text/nesting.h"
 #include "script/language/text/placeholders.h"
+#include "script/language/text/result_reference.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -100,8 +101,10 @@ Result<rpc::Compare> parse_compare(const SourceLine& line) {
   }
   compare.target = target->second;
   compare.result = result->second;
-  const bool names_lease = compare.target == rpc::CompareTarget::Lease && is_lease_name(value.text);
-  if (compare.target == rpc::CompareTarget::Value || names_lease) {
+  const bool is_named = compare.target == rpc::CompareTarget::Lease
+                            ? is_lease_name(value.text) || refers_to_id(value.text)
+                            : refers_to_revision(value.text);
+  if (compare.target == rpc::CompareTarget::Value || is_named) {
     compare.value = Blob(value.text);
     return compare;
   }

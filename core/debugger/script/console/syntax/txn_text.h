@@ -23,7 +23,7 @@
 namespace orrery::script {
 
 struct TxnParts {
-  std::vector<rpc::Compare> compares;  // a lease's name is in `value` until the console resolves it
+  std::vector<rpc::Compare> compares;  // a name or a reference is in `value` until it is resolved
   std::vector<PlainCommand> success;   // put, get, del and txn
   std::vector<PlainCommand> failure;
 };

@@ -9,6 +9,7 @@
 #include "base/strings/go_duration.h"
 #include "base/strings/split.h"
 #include "script/language/text/duration.h"
+#include "script/language/text/result_reference.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -73,8 +74,13 @@ bool is_integer(std::string_view word) {
   return whole_number<std::int64_t>(word).has_value();
 }
 
+bool is_revision(std::string_view word) {
+  return is_integer(word) || refers_to_revision(word);
+}
+
 bool is_lease(std::string_view word) {
-  return whole_number(word, 16).value_or(UINT64_MAX) <= INT64_MAX || is_lease_name(word);
+  return whole_number(word, 16).value_or(UINT64_MAX) <= INT64_MAX || is_lease_name(word) ||
+         refers_to_id(word);
 }
 
 bool is_id(std::string_view word) {
@@ -160,7 +166,7 @@ constexpr auto kPlaceholders = std::to_array<Placeholder>({
     {"KEY", "a key", is_anything, word_text},
     {"RANGE_END", "a range end", is_anything, word_text},
     {"VALUE", "a value", is_anything, word_text},
-    {"REVISION", "a revision (a whole number)", is_integer, decimal},
+    {"REVISION", "a revision (a whole number)", is_revision, decimal},
     {"LIMIT", "a whole number", is_integer, decimal},
     {"LEASE", "a lease id in hexadecimal, or its name (e.g. L1)", is_lease, hexadecimal},
     {"TTL", "seconds (a whole number)", is_integer, decimal},

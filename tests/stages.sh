@@ -77,6 +77,7 @@ row open weekly Go "what \`orrery open\` says about damaged clusters is what rea
 row etcdctl weekly Go "generated sessions with faults print the same in the console and with real etcdctl" \
   "$stock/etcdctl_oracle/run.py" "$orrery"
 row tokens weekly Go "a real clientv3 program that keeps its token sees what a script expects" "$stock/etcdctl_oracle/kept_token.py"
+row recorded weekly Go "30 recorded programs of three client libraries become lines that give their results" "$stock/recorded/run.py" "$orrery"
 row remedies weekly Go "real etcd 3.4, 3.5 and 3.6 start with every flag that Why? prints as a remedy for them" test_remedy_flags
 row exported weekly Go "exported Go tests fail on the affected etcd release and pass on the fixed one" "$stock/exported_go_tests.py" "$orrery"
 row robustness weekly Go "reports that etcd's robustness tests produce open with the same verdict" "$stock/robustness_reports.py" "$orrery"

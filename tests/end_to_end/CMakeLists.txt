@@ -1,7 +1,7 @@
 # These tests compile nothing, so they are how the short run of tests/run reaches the upper layers.
 set(programs ORRERY=$<TARGET_FILE:orrery>)
 set(suites terminal typed_text pasted_text line_meaning etcd_behavior timed_faults searches teaching rosters manual)
-list(APPEND suites connections etcdctl_commands safe_defaults handing_in writers leaks)
+list(APPEND suites connections etcdctl_commands safe_defaults handing_in writers leaks recordings)
 list(APPEND suites runaway_input http_clients)
 if(ORRERY_GUI)
   list(APPEND programs ORRERY_GUI=$<TARGET_FILE:orrery-gui>)

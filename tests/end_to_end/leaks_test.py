@@ -89,6 +89,14 @@ def recorded_run(_orrery, release, folder):
     return ["load real.orrery"], [PASSWORD, TOKEN, token.partition(".")[0], token_seed, REAL, ASIDE]
 
 
+def converted_run(orrery, release, folder):
+    """The lines of a recording, after they have been edited and saved as a script."""
+    lines, _ = recorded_run(orrery, release, folder)
+    orrery("console", typed="\n".join([*lines, "scenario convert", "scenario insert 3 run 1s", "save lines.crank"]) + "\n")
+    assert (folder / "lines.crank").stat().st_mode & 0o077 == 0
+    return ["load lines.crank"], [PASSWORD, REAL, ASIDE]
+
+
 def opened_run(orrery, release):
     lines = [f"cluster 1 --as {release}", "settle", f"put {REAL} {REAL}", *USERS, "run 1s", "stop n1", "eject n1 real.etcd"]
     orrery("console", typed="\n".join(lines) + "\n")
@@ -97,7 +105,7 @@ def opened_run(orrery, release):
 
 @pytest.fixture(
     scope="module",
-    params=[(kind, release) for kind in ["typed", "recorded", "opened"] for release in ["v3.4.23", "v3.6.0"]],
+    params=[(kind, release) for kind in ["typed", "recorded", "converted", "opened"] for release in ["v3.4.23", "v3.6.0"]],
     ids="-".join,
 )
 def planted(request, tmp_path_factory):
@@ -105,8 +113,8 @@ def planted(request, tmp_path_factory):
     kind, release = request.param
     folder = tmp_path_factory.mktemp(kind)
     orrery = runner("ORRERY", folder)
-    make = {"typed": typed_run, "opened": opened_run, "recorded": lambda *given: recorded_run(*given, folder)}[kind]
-    lines, markers = make(orrery, release)
+    make = {"typed": typed_run, "opened": opened_run, "recorded": recorded_run, "converted": converted_run}[kind]
+    lines, markers = make(orrery, release, *([folder] if kind in ("recorded", "converted") else []))
     orrery("console", typed="\n".join([*lines, *BRANCHES, *FAILURE, "save run.orrery", *RECOVERY]) + "\n")
     own = unpacked((folder / "run.orrery").read_bytes())
     secrets = {one.encode() for one in markers if one != PASSWORD} | set(HASH.findall(own))

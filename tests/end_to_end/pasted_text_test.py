@@ -178,8 +178,61 @@ def test_a_restore_takes_the_flags_of_a_real_member(console, program):
 
 
 @pytest.mark.parametrize(
-    "line", ["lease grant 5 --name svc", "endpoint status --rev=2", "member list --learner", "role get r --prefix"]
+    "line", ["lease list --name svc", "endpoint status --rev=2", "member list --learner", "role get r --prefix"]
 )
 @pytest.mark.parametrize("enter", [str, inserted])
 def test_a_flag_of_another_subcommand_is_refused(console, enter, line):
     assert "applies only to" in console(*START, enter(line), status=2)
+
+
+LEASE_TRANSCRIPT = """$ etcdctl lease grant 500
+lease 3c1d8a20be4f7705 granted with TTL(500s)
+$ etcdctl put --lease=3c1d8a20be4f7705 door/3c1d8a20be4f7705 open -w json
+{"header":{"cluster_id":14841639068965178418,"member_id":10276657743932975437,"revision":812,"raft_term":9}}
+$ etcdctl put door/3c1d8a20be4f7705 shut --ignore-lease
+OK
+$ etcdctl get door --prefix --rev=812
+door/3c1d8a20be4f7705
+open
+$ etcdctl lease revoke 3c1d8a20be4f7705
+lease 3c1d8a20be4f7705 revoked"""
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+@pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
+@pytest.mark.parametrize("prompt", ["$ etcdctl", "PS C:\\Program Files\\etcd> .\\etcdctl.exe", "C:\\etcd>etcdctl"])
+def test_pasted_ids_and_revisions_stand_for_the_simulators(console, enter, end, prompt):
+    pasted = LEASE_TRANSCRIPT.replace("$ etcdctl", prompt).replace("\n", end)
+    listed = console(*START, enter(pasted), "scenario").rsplit("cluster 1", 1)[1]
+    assert listed.count("holds") == 5
+    assert "--rev={put1.rev}" in listed
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+def test_pasted_members_stand_for_the_simulators(console, enter):
+    rows = [f"{digit * 16}, started, {name}, http://{name}:2380, http://{name}:2379, false" for digit, name in zip("abc", "zxy", strict=True)]
+    pasted = "\n".join(["$ etcdctl member list", *rows, f"$ etcdctl move-leader {'a' * 16}"])
+    console("cluster 3", "settle", enter(pasted), "expect leader == n3")
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+def test_a_pasted_result_that_differs_is_marked_and_can_be_searched_for(console, enter):
+    pasted = '$ etcdctl put a 1\n{"level":"warn","msg":"retrying of unary invoker failed"}\nError: context deadline exceeded\n$ '
+    assert "differs from the pasted output: the simulator prints \"OK\"" in console("cluster 3", "settle", enter(pasted), "scenario")
+    found = console("cluster 3", "settle", enter(pasted), "outcomes --expected")
+    assert re.search(r'expect pasted "Error: context deadline exceeded" +holds', found)
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+def test_a_powershell_command_keeps_its_variables_and_backslashes(console, enter):
+    pasted = 'PS C:\\> $env:DIR = "C:\\data"\nPS C:\\> etcdctl put dir `\n>> "$env:DIR\\new"\nOK'
+    console(*START, enter(pasted), r'expect leader.value("dir") == "C:\\data\\new"')
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+def test_a_certificate_matters_only_where_it_would_name_the_user(console, enter):
+    put = "$ etcdctl --cert=client.pem --key=client.key put a 1"
+    console(*START, enter(put), 'expect leader.exists("a")')
+    users = "user add root:x\nuser grant-role root root\nauth enable\n"
+    assert "add --user=NAME:PASSWORD" in console(*START, enter(users + put), status=2)
+    console(*START, enter(f"{users}{put} --user=root:x"), 'expect leader.exists("a")')

@@ -160,8 +160,6 @@ void WhyJob::Work::begin() {
   const bool is_testable = !holds_alternative<NoOutcome>(question.outcome) && !answer.links.empty();
   const auto obstacle = replay_obstacle(timeline.config(), options);
   if (is_testable && obstacle) answer.notes.push_back(*obstacle);
-  if (is_testable && options.scenario != nullptr)
-    answer.notes.append_range(options.scenario->caveats(end_of_question(question)));
   if (is_testable && !obstacle) return;
   answer.is_complete = true;
   stage = JobStage::Done;
@@ -268,6 +266,8 @@ void WhyJob::Work::enter(JobStage next) {
   answer.with_fix = std::move(with_fix);
   if (remedies) answer.remedies = remedies->remedies();
   answer.replays = trials->count() + (remedies ? remedies->replays() : 0);
+  if (options.scenario != nullptr)
+    answer.notes.append_range(options.scenario->caveats(end_of_question(answer.question)));
   answer.is_complete = true;
 }
 

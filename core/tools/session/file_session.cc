@@ -10,6 +10,7 @@
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
+#include "replay/scenario_replays.h"
 #include "script/console/debugger/counterexample_run.h"
 #include "script/console/expected_output_comparison.h"
 #include "script/console/script_cursor.h"
@@ -139,6 +140,18 @@ bool is_result(const script::Outcome& outcome, const script::Command& command,
   return outcome.error->code == Errc::Expectation ||
          (has_failing_lines && scenario::kind_of(command.body) &&
           run.progress_callback().lasts(0, 0));
+}
+
+// A brief answer has no room for them.
+void add_caveats(const scenario::EditableScenario& lines, const explain::ScenarioReplays* replays,
+                 std::size_t position, script::Outcome& outcome) {
+  std::vector<std::string> caveats;
+  if (replays != nullptr) caveats = replays->caveats(position);
+  if (lines.refusal() == scenario::kRealClientsRefusal) caveats.push_back(lines.refusal());
+  for (const std::string& one : caveats) {
+    if (!script::output_of(outcome).contains(one))
+      outcome.add(script::Piece::Kind::Note, one + "\n");
+  }
 }
 
 // A recording that is in a file loses nothing if its lines take its place.
@@ -329,8 +342,8 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   if (replays && interpreter_.timeline().branch() != played.branch)
     scenario::keep_replayed_lines(*replays, scenario(), interpreter_);
   script::Outcome outcome = std::move(played.outcome);
-  if (is_command(command.body, {"why"}) && scenario().refusal() == scenario::kRealClientsRefusal)
-    outcome.add(script::Piece::Kind::Note, scenario().refusal() + "\n");
+  if (is_command(command.body, {"why", "without"}) && !outcome.error)
+    add_caveats(scenario(), replays.get(), played.position, outcome);
   const std::vector<script::Piece> own = outcome.pieces;
   const bool is_from_file = viewed_timeline_ != 0 && viewed_timeline_ == interpreter_.timelines();
   const auto done = holds_alternative<script::AskScenario>(outcome.demand)

@@ -58,30 +58,38 @@ std::vector<std::size_t> work_of_line(const UserLine& line, const WitnessedRun& 
     const std::size_t before = started[i].step - 1;
     if (before == line.begin || !is_fired_at(before, run)) out.push_back(i);
   }
-  const auto command = line.text.contains("--every") ? command_of(line) : fail(Errc::NotFound);
-  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
-  if (plain != nullptr && script::is_renewal_series(*plain)) add_later_renewals(out, run);
   return out;
 }
 
+bool renews_at_interval(const UserLine& line) {
+  const auto command = line.text.contains("--every") ? command_of(line) : fail(Errc::NotFound);
+  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+  return plain != nullptr && script::is_renewal_series(*plain);
+}
+
 LineResult clients_result(const UserLine& line, const WitnessedRun& run) {
+  std::vector<std::size_t> work = work_of_line(line, run);
+  const bool is_series = renews_at_interval(line);
+  if (is_series) add_later_renewals(work, run);
+  // A renewal that finds no lease has a response like any other.
+  const auto weight = [&](const result::ClientResult& one) {
+    return std::pair(one.kind, is_series && one.is_negative);
+  };
   LineResult out;
-  std::size_t all = 0;
   std::size_t alike = 0;
-  for (const std::size_t i : work_of_line(line, run)) {
-    ++all;
+  for (const std::size_t i : work) {
     result::ClientResult one = result::result_of(run.witness.started()[i], run.calls, run.witness);
     out.content = combine(combine(out.content, one.content), digest_of(one.kind));
-    if (one.kind > out.client.kind) alike = 0;
-    if (one.kind >= out.client.kind) ++alike;
-    if (one.kind > out.client.kind) out.client = std::move(one);
+    if (weight(one) > weight(out.client)) alike = 0;
+    if (weight(one) >= weight(out.client)) ++alike;
+    if (weight(one) > weight(out.client)) out.client = std::move(one);
   }
   out.is_bad = out.client.is_bad();
   out.text = to_text(out.client);
-  if (all > 1 && out.client.kind == result::ClientResult::Kind::Ok) {
-    out.text = text("OK, {}", count_text(all, "request"));
-  } else if (all > 1) {
-    out.text = text("{} of {}: {}", alike, all, out.text);
+  if (work.size() > 1 && weight(out.client) == std::pair(result::ClientResult::Kind::Ok, false)) {
+    out.text = text("OK, {}", count_text(work.size(), "request"));
+  } else if (work.size() > 1) {
+    out.text = text("{} of {}: {}", alike, work.size(), out.text);
   }
   return out;
 }

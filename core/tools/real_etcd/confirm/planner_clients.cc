@@ -62,9 +62,13 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
   if (const auto* begin = get_if<client::BeginCall>(&command)) {
     return call(*begin, submission->client, is_background);
   }
-  if (arguments.is_on("--kill") || has_unusual_session(command)) {
+  const bool kills = arguments.is_on("--kill");
+  if (kills && watches_.contains(watch_name_in(command))) {
+    approximate("the real watch is canceled, and its stream stays open");
+  } else if (kills || has_unusual_session(command)) {
     return unmapped(
-        "`cancel --kill`, `lock --lease` and `elect --ignore-expiry` are supported only in the "
+        "`cancel --kill` of a lock, `lock --lease` and `elect --ignore-expiry` are supported only "
+        "in the "
         "simulator");
   }
   const auto* program = get_if<client::BeginProgram>(&command);

@@ -8,6 +8,7 @@
 #include "script/console/syntax/parser.h"
 #include "script/faults/step_events.h"
 #include "script/language/text/duration.h"
+#include "script/requests/recorded_requests.h"
 
 namespace orrery::real_etcd {
 namespace {
@@ -15,7 +16,8 @@ namespace {
 bool is_timed_or_waiting(const script::Command& command) {
   const auto* plain = get_if<script::PlainCommand>(&command.body);
   return plain != nullptr &&
-         (plain->row->is(script::Trait::Defers) || plain->arguments.has("PERIOD"));
+         (plain->row->is(script::Trait::Defers) || plain->arguments.has("PERIOD") ||
+          script::is_renewal_series(*plain) || plain->arguments.is_on("--recorded"));
 }
 
 // The failpoint at whose first pass this `when` crashes the member, or an empty string.
@@ -43,6 +45,8 @@ class FaultUnroller {
     const auto* plain = get_if<script::PlainCommand>(&command.body);
     if (plain == nullptr) return out_.commands.push_back(command);
     script::PlainCommand own = script::without_duration(*plain);
+    if (script::is_renewal_series(own)) own = script::single_renewal(own);
+    is_exact_ = is_exact_ || own.arguments.is_on("--recorded");
     const bool is_split = fired.size() > known;
     const bool is_wait = own.row->group == script::Group::Stepping;
     if (is_split && own.row->is_call) own.arguments.set("--background", "true");
@@ -70,7 +74,7 @@ class FaultUnroller {
     }
     if (when == waiting_.end()) {
       wait_until(time, during);
-      return add_line(fault.line, during);
+      return add_line(fault.line + (fault.line.starts_with("lease ") ? " &" : ""), during);
     }
     const script::TextPlace place = when->second.place;
     const std::string point = crash_point_of(when->second, fault.line);
@@ -87,8 +91,11 @@ class FaultUnroller {
   }
 
   void wait_until(Nanos time, const script::TextPlace& place) {
-    if (time > now_)
-      add_line("run " + script::duration_text(Nanos(time.value() - now_.value())), place);
+    if (time > now_) {
+      add_line(text("run {}{}", script::duration_text(Nanos(time.value() - now_.value())),
+                    is_exact_ ? " --exact" : ""),
+               place);
+    }
     now_ = time;
   }
 
@@ -98,7 +105,8 @@ class FaultUnroller {
   }
 
   script::Interpreter model_;
-  Nanos now_;  // up to which the output has waited
+  Nanos now_;              // up to which the output has waited
+  bool is_exact_ = false;  // the script has the times of a recording
   std::multimap<std::string, script::Command> waiting_;
   PlainFaults out_;
 };

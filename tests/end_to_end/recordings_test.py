@@ -1,0 +1,168 @@
+"""What real clients did becomes lines, which give the same results and keep their meaning through an edit.
+
+The clients here use the JSON gateway. tests/stock/recorded does the same with real libraries.
+"""
+
+import base64
+import contextlib
+import json
+import os
+import re
+import subprocess
+import urllib.error
+import urllib.request
+
+import pytest
+
+LIVE = ["cluster 3 --latency=none", "settle"]
+
+
+def b64(text):
+    return base64.b64encode(text.encode()).decode()
+
+
+class Server:
+    def __init__(self, ready):
+        self.ready = ready
+
+    def post(self, url, body, token):
+        request = urllib.request.Request(url, body.encode(), {"Authorization": token})
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60) as response:
+            return json.loads(response.readline())
+
+    def call(self, method, via="n1", token="", **fields):
+        with contextlib.suppress(urllib.error.HTTPError):
+            return self.post(f"http://{self.ready['endpoints'][via]}/v3/{method}", json.dumps(fields), token)
+        return None
+
+    def control(self, lines):
+        self.post(self.ready["control"], lines, "Bearer " + self.ready["token"])
+
+
+@pytest.fixture
+def recorded(tmp_path, console):
+    """Records a function of a server, and returns the script that is saved for it."""
+
+    def record(program):
+        serve = [os.environ["ORRERY"], "serve", "--members", "3", "--seed", "1", "--control", "127.0.0.1:0", "--record", "real.orrery"]
+        with subprocess.Popen(serve, stdout=subprocess.PIPE, text=True, cwd=tmp_path) as server:
+            try:
+                program(Server(json.loads(server.stdout.readline())))
+            finally:
+                server.terminate()
+        console("load real.orrery", "save real.crank")
+        return (tmp_path / "real.crank").read_text()
+
+    return record
+
+
+def lock_and_update(server):
+    lease = int(server.call("lease/grant", TTL=3)["ID"])
+    key = b64(f"/lock/{lease:x}")
+    revision = server.call("kv/put", key=key, value=b64(f"held by {lease}"), lease=lease)["header"]["revision"]
+    for _ in range(3):
+        server.call("lease/keepalive", ID=lease)
+    server.call("kv/txn", "n2", compare=[{"key": key, "target": "MOD", "mod_revision": revision}],
+                success=[{"request_put": {"key": b64("out"), "value": b64("then; $x")}}])
+    server.call("kv/range", "n3", key=key, revision=revision)
+
+
+def test_ids_and_revisions_follow_their_results_through_an_edit(recorded, console):
+    script = recorded(lock_and_update)
+    assert "give every result" in script
+    assert re.search(r'put /lock/\{lease1.id\} "held by \{lease1.id:d\}" --lease=\{lease1.id\}', script)
+    assert 'mod("/lock/{lease1.id}") = "{put1.rev}"' in script
+    said = console("load real.orrery", 'scenario insert 3 "lease grant 9\\nput earlier 1"', 'expect leader.value("out") == "then; $x"')
+    assert "might have acted differently" in said
+
+
+def test_faults_become_lines_that_why_tests(recorded, console):
+    def program(server):
+        lease = server.call("lease/grant", TTL=2)["ID"]
+        server.call("kv/put", key=b64("a"), value=b64("1"))
+        server.control("partition n3")
+        server.call("kv/put", key=b64("a"), value=b64("2"))
+        server.call("kv/range", "n3", key=b64("a"), serializable=True)
+        server.control("heal\ncrash n2\nrun 3s\nrestart n2")
+        server.call("kv/put", key=b64("b"), value=b64("1"), lease=lease)
+
+    script = recorded(program)
+    assert "give every result" in script
+    assert re.findall(r"^(?:partition|heal|crash|restart).*", script, re.MULTILINE) == ["partition n3", "heal", "crash n2", "restart n2"]
+    assert "Without `partition n3`" in console("load real.crank", "why r4 --details")
+    assert "`scenario convert`" in console("load real.orrery", "why r4")
+
+
+def test_a_call_that_no_line_can_say_is_named_and_makes_answers_untested(recorded, console):
+    def program(server):
+        compare = {"key": b64("a"), "range_end": b64("b"), "target": "VERSION", "version": 0}
+        server.call("kv/txn", compare=[compare], success=[{"request_put": {"key": b64("a"), "value": b64("1")}}])
+        server.call("kv/range", key=b64("a"))
+
+    script = recorded(program)
+    assert "These lines give 0 of 2" in script
+    assert re.search(r"# left out: c\d+ sent Txn to n1, but its transaction compares a range of keys", script)
+    assert "# differs: for header.revision, the program got 2, and this line gets 1" in script
+    assert "this answer is untested" in console("load real.crank", "why request")
+
+
+def test_a_login_is_a_line_and_later_calls_have_its_user(recorded):
+    def program(server):
+        server.call("auth/user/add", name="root", password="tiger-lily")
+        server.call("auth/user/grant", user="root", role="root")
+        server.call("auth/enable")
+        server.call("auth/authenticate", name="root", password="wrong")
+        token = server.call("auth/authenticate", name="root", password="tiger-lily")["token"]
+        server.call("kv/put", "n2", token, key=b64("a"), value=b64("1"))
+
+    script = recorded(program)
+    assert "give every result" in script
+    assert script.count("auth login") == 2
+    assert re.search(r'put a 1 --via=n2 --user="root:bcrypt:', script)
+    assert "tiger-lily" not in script
+
+
+def test_renewals_at_an_interval_are_one_line_and_survive_a_saved_run(console):
+    lines = [*LIVE, "lease grant 2 --name=a", "put k v --lease={a.id}", "lease keep-alive {a.id} --every=1s --times=5"]
+    said = console(*lines, "run 2500ms --exact", "save half.orrery", "load half.orrery", "run 3s --exact", 'expect leader.exists("k")',
+                   "run 2s", 'expect not leader.exists("k")', "scenario")
+    assert "OK, 5 requests" in said
+
+
+def test_endless_renewals_end_with_their_first_failure(console):
+    said = console(*LIVE, "lease grant 2 --name=a", "lease keep-alive {a.id} --every=1s", "run 3500ms --exact", "lease revoke {a.id}",
+                   "run 9s", "scenario")
+    assert "1 of 5: lease is gone" in said
+
+
+def test_a_recorded_watch_ends_with_its_connection(console):
+    console(*LIVE, "watch a --via=n2 --recorded", "crash n2 for 1s", "run 5s", "put a 1", "run 1s", "expect w1.events == 0")
+
+
+def test_a_reports_script_keeps_the_references_but_not_the_data(console):
+    report = console(*LIVE, "lease grant 2 --name=a --recorded", "put /private/{a.id} secret-text --lease={a.id} --recorded",
+                     "lease keep-alive {a.id} --every=1s --recorded", "run 1500ms --exact", "partition n1", "run 6s --exact",
+                     "why lease L1 --report")
+    assert "--lease={a.id}" in report
+    assert r"Without \`partition n1\`" in report
+    assert "private" not in report
+    assert "secret-text" not in report
+
+
+@pytest.mark.parametrize(
+    ("line", "error"),
+    [
+        ("put a 1 --lease={b.id}", "no earlier request has the name b"),
+        ("get a --rev={a.id}", "expected a revision"),
+        ("put a 1 --lease={p.id}", "has no lease or member"),
+        ("lease keep-alive L1 --times=2", "--times needs --every"),
+        ("auth login", "needs --user"),
+        ("scenario convert", "expected a run with real clients"),
+    ],
+)
+def test_a_mistake_is_explained(console, line, error):
+    assert error in console(*LIVE, "lease grant 9 --name=a", "put p 1 --name=p", line, status=2)
+
+
+def test_text_that_only_looks_like_a_reference_stays(console):
+    console(*LIVE, "put p 1 --name=p", "put a {n1.id}{x.id}{p.rev}", 'expect n1.value("a") == "{n1.id}{x.id}{p.rev}"')

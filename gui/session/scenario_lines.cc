@@ -17,7 +17,7 @@
 #include "script/language/text/scanner.h"
 #include "script/requests/password_hashing.h"
 #include "script/scenario/pasted_lines.h"
-#include "script/scenario/recording/recording_lines.h"
+#include "script/scenario/recording_lines.h"
 
 namespace orrery::gui {
 namespace {

@@ -5,7 +5,8 @@ orrery_library(console
     console/syntax/as_etcdctl.cc console/syntax/command_table.cc console/syntax/command_text.cc
     console/syntax/completion.cc console/syntax/earlier_meaning.cc console/syntax/forbidden_commands.cc
     console/syntax/help.cc console/syntax/matcher.cc console/syntax/misplaced_flags.cc console/syntax/old_spellings.cc
-    console/syntax/parser.cc console/syntax/script.cc console/syntax/txn_text.cc console/syntax/unicode_lookalikes.cc
+    console/syntax/parser.cc console/syntax/request_parts.cc
+    console/syntax/script.cc console/syntax/txn_text.cc console/syntax/unicode_lookalikes.cc
     console/shell/command_input.cc console/shell/etcd_line.cc console/shell/grep_pattern.cc
     console/shell/password_prompt.cc console/shell/paste.cc console/shell/pasted_output.cc
     console/shell/pasted_results.cc console/shell/pipe_filters.cc

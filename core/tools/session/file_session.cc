@@ -30,7 +30,7 @@
 #include "script/scenario/expected_output.h"
 #include "script/scenario/line_replays.h"
 #include "script/scenario/recording/recording.h"
-#include "script/scenario/recording/recording_lines.h"
+#include "script/scenario/recording_lines.h"
 #include "script/scenario/scenario_command.h"
 #include "script/scenario/script_lines.h"
 #include "search/fuzz/rule_search.h"

@@ -14,7 +14,7 @@
 #include "script/runs/debugger_setup.h"
 #include "script/runs/run_file.h"
 #include "script/scenario/recording/recording.h"
-#include "script/scenario/recording/recording_lines.h"
+#include "script/scenario/recording_lines.h"
 #include "script/scenario/scenario.h"
 
 namespace orrery::course {

@@ -41,7 +41,7 @@ std::string bugs_text(const std::vector<server::BugSet>& bugs);
 // Returns the `cluster` command that creates this world, with its release, bugs, omitted rules and flags.
 std::string cluster_line(const sim::WorldConfig& config);
 
-// `cluster --latency=none` gives the latencies of a live server. It is kept among etcd's flags, though etcd has no such.
+// `cluster --latency=none` gives the latencies of a live server. It is kept with etcd's own flags.
 inline constexpr std::string_view kLatencyFlag = "latency";
 void remove_latencies(server::Settings& settings);
 server::ServerFlags without_latency_flag(server::ServerFlags flags);

@@ -61,7 +61,8 @@ Result<void> RunStepper::perform(const sim::Action& action, std::vector<std::str
   check_breakpoints(*this);
   const auto watched = watch_invariants();
   if (is_broken) {
-    for (const DueFault& end : ends_of_recorded_watches(world(), action)) (void)inject(end);
+    for (const PlainCommand& end : ends_of_recorded_watches(world(), action))
+      (void)inject(due_fault(end, world()));
   }
   if (watched) return carry_out_conditions(process_program_replies(notes));
   // A fault whose event is this step would otherwise never fire.

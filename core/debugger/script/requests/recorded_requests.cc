@@ -30,17 +30,18 @@ bool breaks_connection(const sim::World& world, const sim::Action& action) {
   return message != nullptr && holds_alternative<server::ConnectionReset>(message->payload);
 }
 
-std::vector<DueFault> ends_of_recorded_watches(const sim::World& world, const sim::Action& action) {
+std::vector<PlainCommand> ends_of_recorded_watches(const sim::World& world,
+                                                   const sim::Action& action) {
   const sim::MessageId& id = get<sim::Deliver>(action).message;
   const client::Client* client = sim::find_client(world, id.to.no);
-  std::vector<DueFault> out;
+  std::vector<PlainCommand> out;
   if (client == nullptr) return out;
   for (const auto& [number, watch] : client->watches()) {
     if (watch.state == client::Watch::State::Canceled || watch.via != id.from.no ||
         !is_recorded_line(watch.line))
       continue;
     const auto cancel = parse_command_text("", "cancel " + watch.name + " --kill");
-    out.push_back(due_fault(get<PlainCommand>(cancel->body), world));
+    out.push_back(get<PlainCommand>(cancel->body));
   }
   return out;
 }

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "script/console/syntax/command.h"
-#include "script/faults/conditional_faults.h"
 #include "sim/world.h"
 
 namespace orrery::script {
@@ -20,9 +19,10 @@ bool is_recorded_request(const sim::Action& action);
 
 // Whether the action tells a client that its connection to a member is gone.
 bool breaks_connection(const sim::World& world, const sim::Action& action);
-// Ends the recorded watches that were on that connection, before their client resumes them.
+// The commands that end the recorded watches that were on that connection, before their client resumes them.
 // requires: the action has broken a connection, and has just been performed
-std::vector<DueFault> ends_of_recorded_watches(const sim::World& world, const sim::Action& action);
+std::vector<PlainCommand> ends_of_recorded_watches(const sim::World& world,
+                                                   const sim::Action& action);
 
 // Whether the command is `lease keep-alive --every`, which sends one renewal now and leaves the others to FaultEndings.
 bool is_renewal_series(const PlainCommand& command);

@@ -8,7 +8,7 @@
 #include "replay/scenario_replays.h"
 #include "script/console/syntax/parser.h"
 #include "script/scenario/exact_replay.h"
-#include "script/scenario/recording/recording_lines.h"
+#include "script/scenario/recording_lines.h"
 
 namespace orrery::scenario {
 namespace {

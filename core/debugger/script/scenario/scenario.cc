@@ -10,7 +10,7 @@
 #include "script/scenario/mark_lines.h"
 #include "script/scenario/own_snapshots.h"
 #include "script/scenario/recording/recording.h"
-#include "script/scenario/recording/recording_lines.h"
+#include "script/scenario/recording_lines.h"
 #include "script/scenario/standing_lines.h"
 #include "script/scenario/step_spelling.h"
 #include "sim/branches.h"

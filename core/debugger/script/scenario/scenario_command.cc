@@ -6,7 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/scenario/pasted_lines.h"
-#include "script/scenario/recording/recording_lines.h"
+#include "script/scenario/recording_lines.h"
 
 namespace orrery::scenario {
 namespace {

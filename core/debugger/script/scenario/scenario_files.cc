@@ -11,7 +11,7 @@
 #include "script/language/text/scanner.h"
 #include "script/scenario/exact_replay.h"
 #include "script/scenario/expected_output.h"
-#include "script/scenario/recording/recording_lines.h"
+#include "script/scenario/recording_lines.h"
 #include "script/scenario/scenario.h"
 #include "script/scenario/script_lines.h"
 #include "script/scenario/standing_lines.h"

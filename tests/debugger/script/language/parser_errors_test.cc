@@ -41,8 +41,8 @@ TEST(ParserErrors, EachErrorGivesTheLineTheColumnAndWhatWasExpected) {
        "t.crank:1:7: unknown flag --prefx; expected --prefix, --from-key, --rev, "
        "--limit, --sort-by, --order, --keys-only, --count-only, --consistency, "
        "--print-value-only, --min-mod-rev, --max-mod-rev, --min-create-rev, --max-create-rev, "
-       "--write-out, --hex, --endpoints, --via, --user, --keep-token, --command-timeout, --client "
-       "or "
+       "--name, --write-out, --hex, --endpoints, --via, --user, --keep-token, --command-timeout, "
+       "--recorded, --client or "
        "--background"},
       {"get k --rev",
        "t.crank:1:12: expected a revision (a whole number), found the end of the line"},

@@ -145,14 +145,16 @@ TEST(Shell, MapsExampleHostsToMembers) {
   EXPECT_EQ(shell_output(shell, "etcdctl --endpoints=$HOST_3:2379 get a"), "get a --endpoints=n3");
 }
 
-TEST(Paste, SkipsPastedExampleOutput) {
+TEST(Paste, KeepsPastedOutputAsACheck) {
   const Paste paste = read_paste(
       "$ etcdctl put foo bar\nOK\nlease 32695410dcc0ca06 granted with TTL(60s)\nget foo\nfoo", {});
-  ASSERT_EQ(paste.lines.size(), 3U);
+  ASSERT_EQ(paste.lines.size(), 4U);
   EXPECT_EQ(paste.lines[0].text, "etcdctl put foo bar");
-  EXPECT_EQ(paste.lines[1].text, "get foo");
-  EXPECT_EQ(paste.lines[1].error, "");
-  EXPECT_NE(paste.lines[2].error, "");
+  EXPECT_EQ(paste.lines[1].text,
+            R"(expect pasted "OK\nlease 32695410dcc0ca06 granted with TTL(60s)")");
+  EXPECT_EQ(paste.lines[2].text, "get foo");
+  EXPECT_EQ(paste.lines[2].error, "");
+  EXPECT_NE(paste.lines[3].error, "");
 }
 
 TEST(Paste, OnlyTheTerminalReadsAPlainCommandAsEtcdctls) {

@@ -12,7 +12,7 @@
 
 #include "script/console/shell/shell_command_translation.h"
 #include "script/console/syntax/command.h"
-#include "script/requests/result_references.h"
+#include "script/console/syntax/request_parts.h"
 
 namespace orrery::script {
 

@@ -48,7 +48,7 @@ std::size_t steps_taken_by(const std::string& line, const sim::Timeline& timelin
                            std::size_t first, const sim::World& world) {
   const auto command = script::parse_command_text("", line);
   const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
-  // `stop` would also wait until the member is down.
+  // `stop` would also wait until the member is down, and so delay the lines after it.
   if (plain == nullptr || plain->row->actions == nullptr || plain->row->name == "stop") return 0;
   const auto actions = plain->row->actions(world, plain->arguments).value_or(script::Actions()).all;
   if (first + actions.size() > timeline.branches()[timeline.branch()].length() + 1) return 0;

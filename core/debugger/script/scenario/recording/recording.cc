@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "script/requests/password_hashing.h"
 #include "script/requests/recorded_requests.h"
+#include "script/requests/result_references.h"
 #include "script/scenario/recording/fault_spelling.h"
 #include "sim/world_lookups.h"
 
@@ -32,7 +33,7 @@ class RecordingReader {
       out_.ids.add(world_.member(no).id().value(), text("n{}", no));
   }
 
-  Result<Recording> read(const ProgressCallback& progress) {
+  Result<ClientRecording> read(const ProgressCallback& progress) {
     const std::size_t length = timeline_.branches()[timeline_.branch()].length();
     for (std::size_t at = 1; at <= length; ++at) {
       if (at % 256 == 0 && !progress.lasts(at, length)) return fail(Errc::Budget);
@@ -203,7 +204,7 @@ class RecordingReader {
 
   const sim::Timeline& timeline_;  // not state
   sim::World world_;
-  Recording out_;
+  ClientRecording out_;
   std::map<client::CallId, std::size_t> calls_;
   std::map<client::CallId, Stream> streams_;
   std::map<std::string, std::string> users_;  // by token
@@ -218,7 +219,7 @@ class RecordingReader {
 
 }  // namespace
 
-bool Recording::is_down(std::uint32_t member, Nanos time) const {
+bool ClientRecording::is_down(std::uint32_t member, Nanos time) const {
   const std::vector<Nanos>& changes = stops_and_starts.at(member - 1);
   return (std::ranges::upper_bound(changes, time) - changes.begin()) % 2 == 1;
 }
@@ -238,7 +239,8 @@ bool is_recording(const sim::Timeline& timeline) {
   return has_clients;
 }
 
-Result<Recording> read_recording(const sim::Timeline& timeline, const ProgressCallback& progress) {
+Result<ClientRecording> read_recording(const sim::Timeline& timeline,
+                                       const ProgressCallback& progress) {
   return RecordingReader(timeline).read(progress);
 }
 

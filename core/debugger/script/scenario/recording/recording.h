@@ -1,4 +1,4 @@
-// A Recording is what real clients asked and were told during a run, with the faults in between, in the order in which
+// A ClientRecording is what real clients asked and were told during a run, with the faults in between, in the order in which
 // it all happened. The world forgets a real client's call once it has ended, so reading one means playing the run.
 #pragma once
 
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/progress_callback.h"
-#include "script/requests/result_references.h"
+#include "script/console/syntax/request_parts.h"
 #include "sim/timeline.h"
 
 namespace orrery::scenario {
@@ -56,7 +56,7 @@ struct RecordingEvent {
       false;  // the cluster has taken steps since the last thing that was done to it
 };
 
-struct Recording {
+struct ClientRecording {
   std::vector<RecordedAttempt> attempts;
   std::vector<RecordingEvent> events;  // the last is an empty Line, at the end of the run
   script::ForeignIds ids;
@@ -68,7 +68,8 @@ struct Recording {
 // Whether real clients took part in the current branch, and nothing else came from outside the simulator.
 bool is_recording(const sim::Timeline& timeline);
 // requires: is_recording(). Errors: Budget, if it was canceled.
-Result<Recording> read_recording(const sim::Timeline& timeline, const ProgressCallback& progress);
+Result<ClientRecording> read_recording(const sim::Timeline& timeline,
+                                       const ProgressCallback& progress);
 
 // Null unless the request renews a lease.
 const rpc::LeaseKeepAliveRequest* renewal_in(const rpc::Request& request);

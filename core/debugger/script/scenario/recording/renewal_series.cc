@@ -27,7 +27,7 @@ Nanos whole_milliseconds(std::int64_t nanoseconds) {
 }
 
 bool continues(const RenewalSeries& series, const RecordedAttempt& next,
-               const Recording& recording) {
+               const ClientRecording& recording) {
   const RecordedAttempt& last = recording.attempts[series.attempts.back()];
   const std::int64_t gap = next.sent.value() - last.sent.value();
   if (!ends_alike(last, next) || gap < millis(1).value()) return false;
@@ -36,7 +36,7 @@ bool continues(const RenewalSeries& series, const RecordedAttempt& next,
 }
 
 // Called when the lease has no more renewals.
-void decide_ending(std::vector<RenewalSeries>& all, const Recording& recording) {
+void decide_ending(std::vector<RenewalSeries>& all, const ClientRecording& recording) {
   const RecordedAttempt& last = recording.attempts[all.back().attempts.back()];
   Nanos usual = seconds(1);
   for (const RenewalSeries& one : all) {
@@ -61,7 +61,7 @@ void decide_ending(std::vector<RenewalSeries>& all, const Recording& recording) 
 
 }  // namespace
 
-std::vector<RenewalSeries> renewal_series_of(const Recording& recording, bool may_group) {
+std::vector<RenewalSeries> renewal_series_of(const ClientRecording& recording, bool may_group) {
   std::map<LeaseId, std::vector<RenewalSeries>> by_lease;
   std::map<LeaseId, bool> is_revoked;
   for (std::size_t i = 0; i < recording.attempts.size(); ++i) {

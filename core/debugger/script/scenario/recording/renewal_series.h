@@ -17,6 +17,6 @@ struct RenewalSeries {
 };
 
 // Without `may_group`, each renewal is a series of its own.
-std::vector<RenewalSeries> renewal_series_of(const Recording& recording, bool may_group);
+std::vector<RenewalSeries> renewal_series_of(const ClientRecording& recording, bool may_group);
 
 }  // namespace orrery::scenario

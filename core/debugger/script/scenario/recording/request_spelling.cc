@@ -38,7 +38,7 @@ std::string password_of(const Request& request) {
 
 class RequestSpeller {
  public:
-  RequestSpeller(Recording& recording, RevisionOrigins& origins, RecordedAttempt& attempt)
+  RequestSpeller(ClientRecording& recording, RevisionOrigins& origins, RecordedAttempt& attempt)
       : ids_(recording.ids), origins_(origins), attempt_(attempt), attempts_(recording.attempts) {}
 
   std::string spell() { return attempt_.watch ? of(*attempt_.watch) : of(attempt_.request); }
@@ -291,7 +291,7 @@ class RequestSpeller {
 
 }  // namespace
 
-void spell_requests(Recording& recording) {
+void spell_requests(ClientRecording& recording) {
   RevisionOrigins origins(recording);
   for (const RecordingEvent& event : recording.events) {
     origins.take(event);

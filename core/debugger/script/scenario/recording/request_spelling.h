@@ -7,6 +7,6 @@
 namespace orrery::scenario {
 
 // Gives each attempt its `command`, or says why it is `left_out`.
-void spell_requests(Recording& recording);
+void spell_requests(ClientRecording& recording);
 
 }  // namespace orrery::scenario

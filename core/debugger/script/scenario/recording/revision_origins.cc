@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "script/requests/result_references.h"
 
 namespace orrery::scenario {
 namespace {

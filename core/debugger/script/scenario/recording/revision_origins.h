@@ -19,7 +19,7 @@ namespace orrery::scenario {
 class RevisionOrigins {
  public:
   // It gives a name to each attempt that it refers to.
-  explicit RevisionOrigins(Recording& recording) : recording_(recording) {}
+  explicit RevisionOrigins(ClientRecording& recording) : recording_(recording) {}
 
   // Called for each event, in order.
   void take(const RecordingEvent& event);
@@ -44,7 +44,7 @@ class RevisionOrigins {
   void take_response(std::size_t attempt, const rpc::Response& response);
   std::string reference(std::size_t attempt, Field field, std::int64_t offset);
 
-  Recording& recording_;                        // not state
+  ClientRecording& recording_;                  // not state
   std::map<std::int64_t, std::size_t> writes_;  // the attempt that made each revision
   std::map<KeyRead, std::size_t> reads_;
   std::deque<std::size_t>

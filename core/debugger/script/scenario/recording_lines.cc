@@ -1,4 +1,4 @@
-#include "script/scenario/recording/recording_lines.h"
+#include "script/scenario/recording_lines.h"
 
 #include <algorithm>
 #include <map>
@@ -12,6 +12,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
 #include "script/requests/recorded_requests.h"
+#include "script/requests/result_references.h"
 #include "script/scenario/recording/renewal_series.h"
 #include "script/scenario/recording/request_spelling.h"
 #include "script/scenario/recording/result_control.h"
@@ -60,7 +61,8 @@ struct WrittenLines {
 
 class RecordingWriter {
  public:
-  RecordingWriter(const Recording& recording, const sim::WorldConfig& config, Precision precision)
+  RecordingWriter(const ClientRecording& recording, const sim::WorldConfig& config,
+                  Precision precision)
       : recording_(recording),
         precision_(precision),
         series_(renewal_series_of(recording, precision != Precision::ExactRenewals)),
@@ -312,7 +314,7 @@ class RecordingWriter {
     out_.lines = std::move(lines);
   }
 
-  const Recording& recording_;  // not state
+  const ClientRecording& recording_;  // not state
   Precision precision_;
   std::vector<RenewalSeries> series_;
   std::vector<Place> places_;                    // of each attempt

@@ -70,7 +70,7 @@ def test_settle_finishes_an_election(play):
 
 
 def test_a_flag_of_another_subcommand_is_refused(play):
-    assert "applies only to" in play("settle", "lease grant 5 --name svc", status=2)
+    assert "applies only to" in play("settle", "lease list --name svc", status=2)
 
 
 @pytest.mark.parametrize(

@@ -42,6 +42,7 @@ std::optional<UserLine::Kind> kind_of(const script::CommandBody& body) {
   if (plain->row->is(script::Trait::Waits)) return UserLine::Kind::Wait;
   if (plain->row->is(script::Trait::Defers)) return UserLine::Kind::WaitingFault;
   if (plain->row->is(script::Trait::Disturbs)) return UserLine::Kind::Fault;
+  // What `expect output` compares with is in the lines below it.
   if (name == "expect" && !arguments.has("output")) return UserLine::Kind::Check;
   if (name == "perform" && !arguments.has("N")) return UserLine::Kind::Fault;
   if (name == "snapshot" && arguments.has("restore")) return UserLine::Kind::Fault;

@@ -8,6 +8,7 @@ the digest of the pasted one, both in the scenario and at the prompt. A paste ma
 apart from those that read a value from before the transcript, whose end the reader cannot know. Exits with 77 without bash 4.
 """
 
+import itertools
 import json
 import os
 import pty
@@ -168,6 +169,12 @@ def script_line(call):
     return " ".join(word if word in keywords or word.startswith("--") else quoted(word) for word in call)
 
 
+def script_lines(calls):
+    """A pasted grant gets a name, by which later commands can refer to its lease."""
+    numbers = itertools.count(1)
+    return [script_line(call) + (f" --name=lease{next(numbers)}" if "grant" in call else "") for call in calls]
+
+
 def reads_unknown_value(calls: list[list[str]], earlier: dict[str, str]) -> bool:
     """Any prompt after such a value may be a line of it. Without its key, so may a prompt that follows no value at all."""
     written = set()
@@ -208,7 +215,7 @@ def main():
         for seed in range(first, first + count):
             session = Session(seed)
             transcript, calls = run_bash(session, folder)
-            (folder / "meant.crank").write_text("\n".join([*START, *map(script_line, calls), ""]))
+            (folder / "meant.crank").write_text("\n".join([*START, *script_lines(calls), ""]))
             meant, error = digest(orrery, folder, ["load meant.crank"])
             assert not error, error
             ways = {"scenario": f"scenario insert 3 {quoted(transcript)}", "pipe": transcript}

@@ -148,7 +148,9 @@ bool RunSwitcher::separate_replaced(const script::Command& command, bool is_clic
   if (host_.document().lesson) other->interpreter().leave_lab();
   const RunId old = host_.document().id;
   RunDocument next = unedited_document(std::move(other), origin_of(command));
-  next.shows_scenario = holds_alternative<script::Cluster>(command.body) && is_of_etcd(next);
+  const bool is_made_of_lines = holds_alternative<script::Cluster>(command.body) ||
+                                script::arguments_of(command.body, "scenario") != nullptr;
+  next.shows_scenario = is_made_of_lines && is_of_etcd(next);
   begin(std::move(next));
   const RunDocument* kept = runs_.find(old);
   if (kept != nullptr && is_edited(*kept)) {

@@ -210,7 +210,8 @@ def test_pasted_ids_and_revisions_stand_for_the_simulators(console, enter, end, 
 
 @pytest.mark.parametrize("enter", [str, inserted])
 def test_pasted_members_stand_for_the_simulators(console, enter):
-    rows = [f"{digit * 16}, started, {name}, http://{name}:2380, http://{name}:2379, false" for digit, name in zip("abc", "zxy", strict=True)]
+    names = {"a": "z", "b": "x", "c": "y"}
+    rows = [f"{digit * 16}, started, {name}, http://{name}:2380, http://{name}:2379, false" for digit, name in names.items()]
     pasted = "\n".join(["$ etcdctl member list", *rows, f"$ etcdctl move-leader {'a' * 16}"])
     console("cluster 3", "settle", enter(pasted), "expect leader == n3")
 
@@ -218,7 +219,8 @@ def test_pasted_members_stand_for_the_simulators(console, enter):
 @pytest.mark.parametrize("enter", [str, inserted])
 def test_a_pasted_result_that_differs_is_marked_and_can_be_searched_for(console, enter):
     pasted = '$ etcdctl put a 1\n{"level":"warn","msg":"retrying of unary invoker failed"}\nError: context deadline exceeded\n$ '
-    assert "differs from the pasted output: the simulator prints \"OK\"" in console("cluster 3", "settle", enter(pasted), "scenario")
+    listed = console("cluster 3", "settle", enter(pasted), "scenario")
+    assert 'differs from the pasted output: the simulator prints "OK"' in listed
     found = console("cluster 3", "settle", enter(pasted), "outcomes --expected")
     assert re.search(r'expect pasted "Error: context deadline exceeded" +holds', found)
 

@@ -44,7 +44,18 @@ def recorded(tmp_path, console):
     """Records a function of a server, and returns the script that is saved for it."""
 
     def record(program):
-        serve = [os.environ["ORRERY"], "serve", "--members", "3", "--seed", "1", "--control", "127.0.0.1:0", "--record", "real.orrery"]
+        serve = [
+            os.environ["ORRERY"],
+            "serve",
+            "--members",
+            "3",
+            "--seed",
+            "1",
+            "--control",
+            "127.0.0.1:0",
+            "--record",
+            "real.orrery",
+        ]
         with subprocess.Popen(serve, stdout=subprocess.PIPE, text=True, cwd=tmp_path) as server:
             try:
                 program(Server(json.loads(server.stdout.readline())))
@@ -62,8 +73,12 @@ def lock_and_update(server):
     revision = server.call("kv/put", key=key, value=b64(f"held by {lease}"), lease=lease)["header"]["revision"]
     for _ in range(3):
         server.call("lease/keepalive", ID=lease)
-    server.call("kv/txn", "n2", compare=[{"key": key, "target": "MOD", "mod_revision": revision}],
-                success=[{"request_put": {"key": b64("out"), "value": b64("then; $x")}}])
+    server.call(
+        "kv/txn",
+        "n2",
+        compare=[{"key": key, "target": "MOD", "mod_revision": revision}],
+        success=[{"request_put": {"key": b64("out"), "value": b64("then; $x")}}],
+    )
     server.call("kv/range", "n3", key=key, revision=revision)
 
 
@@ -72,7 +87,9 @@ def test_ids_and_revisions_follow_their_results_through_an_edit(recorded, consol
     assert "give every result" in script
     assert re.search(r'put /lock/\{lease1.id\} "held by \{lease1.id:d\}" --lease=\{lease1.id\}', script)
     assert 'mod("/lock/{lease1.id}") = "{put1.rev}"' in script
-    said = console("load real.orrery", 'scenario insert 3 "lease grant 9\\nput earlier 1"', 'expect leader.value("out") == "then; $x"')
+    said = console(
+        "load real.orrery", 'scenario insert 3 "lease grant 9\\nput earlier 1"', 'expect leader.value("out") == "then; $x"'
+    )
     assert "might have acted differently" in said
 
 
@@ -88,7 +105,12 @@ def test_faults_become_lines_that_why_tests(recorded, console):
 
     script = recorded(program)
     assert "give every result" in script
-    assert re.findall(r"^(?:partition|heal|crash|restart).*", script, re.MULTILINE) == ["partition n3", "heal", "crash n2", "restart n2"]
+    assert re.findall(r"^(?:partition|heal|crash|restart).*", script, re.MULTILINE) == [
+        "partition n3",
+        "heal",
+        "crash n2",
+        "restart n2",
+    ]
     assert "Without `partition n3`" in console("load real.crank", "why r4 --details")
     assert "`scenario convert`" in console("load real.orrery", "why r4")
 
@@ -124,14 +146,30 @@ def test_a_login_is_a_line_and_later_calls_have_its_user(recorded):
 
 def test_renewals_at_an_interval_are_one_line_and_survive_a_saved_run(console):
     lines = [*LIVE, "lease grant 2 --name=a", "put k v --lease={a.id}", "lease keep-alive {a.id} --every=1s --times=5"]
-    said = console(*lines, "run 2500ms --exact", "save half.orrery", "load half.orrery", "run 3s --exact", 'expect leader.exists("k")',
-                   "run 2s", 'expect not leader.exists("k")', "scenario")
+    said = console(
+        *lines,
+        "run 2500ms --exact",
+        "save half.orrery",
+        "load half.orrery",
+        "run 3s --exact",
+        'expect leader.exists("k")',
+        "run 2s",
+        'expect not leader.exists("k")',
+        "scenario",
+    )
     assert "OK, 5 requests" in said
 
 
 def test_endless_renewals_end_with_their_first_failure(console):
-    said = console(*LIVE, "lease grant 2 --name=a", "lease keep-alive {a.id} --every=1s", "run 3500ms --exact", "lease revoke {a.id}",
-                   "run 9s", "scenario")
+    said = console(
+        *LIVE,
+        "lease grant 2 --name=a",
+        "lease keep-alive {a.id} --every=1s",
+        "run 3500ms --exact",
+        "lease revoke {a.id}",
+        "run 9s",
+        "scenario",
+    )
     assert "1 of 5: lease is gone" in said
 
 
@@ -140,9 +178,16 @@ def test_a_recorded_watch_ends_with_its_connection(console):
 
 
 def test_a_reports_script_keeps_the_references_but_not_the_data(console):
-    report = console(*LIVE, "lease grant 2 --name=a --recorded", "put /private/{a.id} secret-text --lease={a.id} --recorded",
-                     "lease keep-alive {a.id} --every=1s --recorded", "run 1500ms --exact", "partition n1", "run 6s --exact",
-                     "why lease L1 --report")
+    report = console(
+        *LIVE,
+        "lease grant 2 --name=a --recorded",
+        "put /private/{a.id} secret-text --lease={a.id} --recorded",
+        "lease keep-alive {a.id} --every=1s --recorded",
+        "run 1500ms --exact",
+        "partition n1",
+        "run 6s --exact",
+        "why lease L1 --report",
+    )
     assert "--lease={a.id}" in report
     assert r"Without \`partition n1\`" in report
     assert "private" not in report

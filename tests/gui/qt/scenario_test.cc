@@ -82,7 +82,8 @@ TEST_F(ScenarioByHand, ChangesMovesPastesAndDeletesLines) {
   QApplication::clipboard()->setText(QStringLiteral("$ etcdctl put b 2\nOK\n$ sleep 1"));
   user.press(Qt::Key_V, Qt::ControlModifier);
   EXPECT_THAT(script(),
-              ::testing::MatchesRegex("cluster 5\nsettle\nput a 1\nrun 3s\n.*put b 2\nrun 1s\n"));
+              ::testing::MatchesRegex(
+                  "cluster 5\nsettle\nput a 1\nrun 3s\n.*put b 2\nexpect pasted \"OK\"\nrun 1s\n"));
   for (int i = 0; i < 4; ++i) user.press(Qt::Key_Z, Qt::ControlModifier);
   EXPECT_EQ(script(), "cluster 3\nsettle\nput a 1\nrun 3s\nget a\n");
 }

@@ -175,12 +175,35 @@ TEST_F(ScenarioPanelsTest, NothingOfAPasteRunsUntilAllOfItIsUnderstood) {
   on.type("cluster 3|settle");
   apply("scenario paste [root@node1 ~]# etcdctl put a 1\nOK\n$ sleep 2\n$ etcdctl gte a");
   ASSERT_TRUE(panels().lines_model().draft);
-  EXPECT_THAT(panels().lines_model().draft->lines.at(2).error, HasSubstr("gte"));
+  EXPECT_THAT(panels().lines_model().draft->lines.at(3).error, HasSubstr("gte"));
   EXPECT_EQ(rows().size(), 2U);
-  apply("scenario fix 3 get a");
+  apply("scenario fix 4 get a");
   EXPECT_FALSE(panels().lines_model().draft);
-  ASSERT_EQ(rows().size(), 5U);
-  EXPECT_EQ(rows()[4].result, "a = 1");
+  ASSERT_EQ(rows().size(), 6U);
+  EXPECT_EQ(rows()[5].result, "a = 1");
+}
+
+TEST_F(ScenarioPanelsTest, OneClickFindsAFaultThatGivesThePastedResults) {
+  on.type("cluster 3|settle");
+  apply("scenario paste $ etcdctl put a 1\nError: context deadline exceeded");
+  ASSERT_TRUE(panels().lines_model().differs_from_paste);
+  apply("outcomes pasted");
+  EXPECT_TRUE(panels().lines_model().tried);
+  EXPECT_FALSE(panels().lines_model().differs_from_paste);
+}
+
+TEST_F(ScenarioPanelsTest, TheCallsOfRealClientsBecomeTheLinesOfANewRun) {
+  on.type("cluster 3 --latency=none|settle");
+  on.type("perform c101 guest 1 n1 ask /etcdserverpb.KV/Put CgFhEgEx|run 1s");
+  finish();
+  ASSERT_TRUE(panels().lines_model().is_recording);
+  const RunId recording = on.document().id;
+  apply("scenario convert");
+  EXPECT_NE(on.document().id, recording);
+  EXPECT_NE(on.run_list().find(recording), nullptr);
+  EXPECT_TRUE(on.document().shows_scenario);
+  EXPECT_THAT(texts(), ::testing::Contains("as c101: put a 1 --via=n1 --recorded"));
+  EXPECT_TRUE(panels().lines_model().is_editable);
 }
 
 TEST_F(ScenarioPanelsTest, TheConsoleReadsAPasteAsThePanelDoes) {
@@ -190,7 +213,8 @@ TEST_F(ScenarioPanelsTest, TheConsoleReadsAPasteAsThePanelDoes) {
   EXPECT_THAT(on.error_message(), HasSubstr("may be output"));
   EXPECT_TRUE(on.execute_typed(paste));
   apply("scenario paste " + paste);
-  EXPECT_THAT(texts(), ElementsAre("cluster 3", "settle", "get job", "get job"));
+  const std::string check = R"(expect pasted "job\ndel a")";
+  EXPECT_THAT(texts(), ElementsAre("cluster 3", "settle", "get job", check, "get job", check));
 }
 
 TEST_F(ScenarioPanelsTest, ACommentAtThePromptIsListedAtOnce) {

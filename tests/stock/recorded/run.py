@@ -21,7 +21,7 @@ SESSIONS = {
     "go": "mutex election history logins transfers lost-lock missed-event watch-through-crash failover logins-through-crash",
     "python": "keys leases members counters watches stale-reads no-quorum slow-disk expired-lease rolling-restart",
     "node": "namespace lock election roles transactions watch-through-crash leader-crash lease-through-partition frozen-member "
-            "one-way-cut",
+    "one-way-cut",
 }
 SERVERS = {"go.missed-event": ["--members", "1", "--preset", "v3.5.16"]}
 # A session with a harm: the question about it, and the line that must be its tested cause.
@@ -40,7 +40,9 @@ def install(library, folder):
             subprocess.run(["npm", "install", "--silent", "--prefix", folder, "etcd3@1.1.2"], check=True)
         return ["node", HERE / "sessions.mjs"]
     if not (folder / "python").exists():
-        subprocess.run([sys.executable, "-m", "pip", "install", "--quiet", "--target", folder / "python", "etcd3==0.12.0"], check=True)
+        subprocess.run(
+            [sys.executable, "-m", "pip", "install", "--quiet", "--target", folder / "python", "etcd3==0.12.0"], check=True
+        )
     return [sys.executable, HERE / "sessions.py"]
 
 
@@ -49,10 +51,19 @@ def record(orrery, name, command, file):
     with subprocess.Popen(serve, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as server:
         try:
             ready = json.loads(server.stdout.readline())
-            variables = {"ENDPOINTS": ",".join(ready["endpoints"].values()), "CONTROL": ready["control"], "TOKEN": ready["token"],
-                         "LIBRARIES": str(file.parent), "PYTHONPATH": str(file.parent / "python"), "no_proxy": "127.0.0.1",
-                         "PROTOCOL_BUFFERS_PYTHON_IMPLEMENTATION": "python"}
-            return subprocess.run([*command, name.split(".")[1]], env=os.environ | variables, timeout=120, check=False).returncode == 0
+            variables = {
+                "ENDPOINTS": ",".join(ready["endpoints"].values()),
+                "CONTROL": ready["control"],
+                "TOKEN": ready["token"],
+                "LIBRARIES": str(file.parent),
+                "PYTHONPATH": str(file.parent / "python"),
+                "no_proxy": "127.0.0.1",
+                "PROTOCOL_BUFFERS_PYTHON_IMPLEMENTATION": "python",
+            }
+            return (
+                subprocess.run([*command, name.split(".")[1]], env=os.environ | variables, timeout=120, check=False).returncode
+                == 0
+            )
         finally:
             server.terminate()
 

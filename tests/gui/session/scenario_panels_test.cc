@@ -195,7 +195,9 @@ TEST_F(ScenarioPanelsTest, OneClickFindsAFaultThatGivesThePastedResults) {
 TEST_F(ScenarioPanelsTest, TheCallsOfRealClientsBecomeTheLinesOfANewRun) {
   on.type("cluster 3 --latency=none|settle");
   on.type("perform c101 guest 1 n1 ask /etcdserverpb.KV/Put CgFhEgEx|run 1s");
-  finish();
+  on.type("save --branch " + on.path("real.orrery"));
+  ASSERT_TRUE(on.files().open({on.path("real.orrery")}));
+  apply("scenario open");
   ASSERT_TRUE(panels().lines_model().is_recording);
   const RunId recording = on.document().id;
   apply("scenario convert");

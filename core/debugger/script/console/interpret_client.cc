@@ -81,17 +81,6 @@ Result<void> Interpreter::begin(const PlainCommand& command) {
       .transform([](RunStop) {});
 }
 
-Result<void> Interpreter::renew(const PlainCommand& series) {
-  const PlainCommand first = single_renewal(series);
-  if (const auto submit = submission_of(first, world()); !submit) return fail(submit.error());
-  const Nanos began = world().now();
-  const auto done = begin(first);
-  if (!done) return done;
-  conditions().endings().note_renewals(series, began);
-  conditions().checkpoint(timeline());
-  return {};
-}
-
 Result<void> Interpreter::await_answer() {
   const auto stop = advance_to_answer(*this);
   if (!stop) return fail(stop.error());

@@ -18,6 +18,17 @@
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
+namespace {
+
+Result<void> begin_renewals(Interpreter& on, const PlainCommand& series) {
+  const Nanos began = on.world().now();
+  if (auto done = on.begin(single_renewal(series)); !done) return done;
+  on.conditions().endings().note_renewals(series, began);
+  on.conditions().checkpoint(on.timeline());
+  return {};
+}
+
+}  // namespace
 
 std::string output_of(const Outcome& outcome) {
   std::string out;
@@ -91,7 +102,7 @@ Result<void> Interpreter::act(const PlainCommand& command) {
                 "safety rules cannot be turned on or off in this lab, because its task is to find "
                 "out which one is off");
   }
-  if (is_renewal_series(command)) return renew(command);
+  if (is_renewal_series(command)) return begin_renewals(*this, command);
   const bool is_timed = command.arguments.has("PERIOD");
   if (!is_timed && (!row.is_fault() || conditions().endings().empty())) return run_row(command);
   const sim::World before = world();

@@ -92,7 +92,6 @@ class Interpreter : public RunStepper, public LabMode {
   // -- interpret_client.cc
   Result<void> await_client(const client::ClientCommand& command);
   Result<void> await_answer();
-  Result<void> renew(const PlainCommand& series);
 
   ScenarioSource scenario_source_;
   mutable std::shared_ptr<LineSession> lines_;

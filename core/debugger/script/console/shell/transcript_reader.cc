@@ -67,12 +67,17 @@ TranscriptEntry doubted(TranscriptEntry entry, std::string_view doubt) {
   return entry;
 }
 
-// A web page may have a no-break space after the prompt.
+// A web page may have no-break spaces in and after the prompt. Those of the command are dealt with later.
 void normalize_prompt_space(std::string& line) {
-  if (const std::size_t at = line.find("\u00a0"); at != std::string::npos && at > 0) {
-    std::string plain = std::string(line).replace(at, 2, " ");
-    if (prompt_length(plain) == at + 1) line = std::move(plain);
-  }
+  constexpr std::string_view kNoBreak = "\u00a0";
+  const auto replace_before = [&](std::string& words, std::size_t end) {
+    for (auto at = words.find(kNoBreak); at < end; at = words.find(kNoBreak, at))
+      words.replace(at, kNoBreak.size(), " ");
+  };
+  if (!line.contains(kNoBreak)) return;
+  std::string plain = line;
+  replace_before(plain, plain.size());
+  replace_before(line, prompt_length(plain));
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ SESSIONS = {
 SERVERS = {"go.missed-event": ["--members", "1", "--preset", "v3.5.16"]}
 # A session with a harm: the question about it, and the line that must be its tested cause.
 HARMS = {"go.lost-lock": ("why lease L1", "partition n1"), "go.missed-event": ("why violation", "failpoint n1")}
-# A program's timing is not the same twice, and may fall between the milliseconds in which lines time out.
+# A program's timing is never the same twice, and a request to a frozen member may end otherwise in the lines.
 ALLOWED_TO_DIFFER = 3
 
 
@@ -85,7 +85,9 @@ def is_same(orrery, name, folder):
     """Returns whether the lines give every recorded result. Raises if they do not play, or Why? misses the cause."""
     script = folder / f"{name}.crank"
     console(orrery, folder / f"{name}.orrery", f"save {script}\n")
-    subprocess.run([orrery, "play", script, "--quiet"], stdout=subprocess.DEVNULL, check=True)
+    played = subprocess.run([orrery, "play", script, "--quiet"], text=True, capture_output=True, check=False)
+    # The missed event violates an invariant, which makes `play` fail.
+    assert played.returncode == (name == "go.missed-event"), played.stderr
     lines = script.read_text().splitlines()
     remarks = [line for line in lines if line.startswith(("# differs", "# left out"))]
     print(f"{name}: {len(lines)} lines. {lines[0].removeprefix('# ')}", *remarks[:3], sep="\n  ")

@@ -151,9 +151,8 @@ TEST(Paste, KeepsPastedOutputAsACheck) {
   ASSERT_EQ(paste.lines.size(), 4U);
   EXPECT_EQ(paste.lines[0].text, "etcdctl put foo bar");
   EXPECT_EQ(paste.lines[1].text,
-            R"(expect pasted "OK\nlease 32695410dcc0ca06 granted with TTL(60s)")
-  ");
-      EXPECT_EQ(paste.lines[2].text, "get foo");
+            R"x(expect pasted "OK\nlease 32695410dcc0ca06 granted with TTL(60s)")x");
+  EXPECT_EQ(paste.lines[2].text, "get foo");
   EXPECT_EQ(paste.lines[2].error, "");
   EXPECT_NE(paste.lines[3].error, "");
 }

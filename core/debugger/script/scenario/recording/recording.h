@@ -1,5 +1,5 @@
-// A ClientRecording is what real clients asked and were told during a run, with the faults in between, in the order in which
-// it all happened. The world forgets a real client's call once it has ended, so reading one means playing the run.
+// A ClientRecording is what real clients asked and were told during a run, with the faults in between, in order. The
+// world forgets a real client's call once it has ended, so reading one means playing the run.
 #pragma once
 
 #include <cstddef>

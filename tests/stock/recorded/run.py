@@ -78,14 +78,14 @@ def record_missing(orrery, library, names, folder):
 
 
 def console(orrery, file, lines):
-    return subprocess.run([orrery, "console", file], input=lines, text=True, capture_output=True, check=True).stdout
+    return subprocess.run([orrery, "console", file], input=lines, errors="replace", capture_output=True, check=True).stdout
 
 
 def is_same(orrery, name, folder):
     """Returns whether the lines give every recorded result. Raises if they do not play, or Why? misses the cause."""
     script = folder / f"{name}.crank"
     console(orrery, folder / f"{name}.orrery", f"save {script}\n")
-    played = subprocess.run([orrery, "play", script, "--quiet"], text=True, capture_output=True, check=False)
+    played = subprocess.run([orrery, "play", script, "--quiet"], capture_output=True, check=False)
     # The missed event violates an invariant, which makes `play` fail.
     assert played.returncode == (name == "go.missed-event"), played.stderr
     lines = script.read_text().splitlines()

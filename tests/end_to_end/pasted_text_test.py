@@ -18,7 +18,9 @@ def last_line(printed):
 
 
 @pytest.mark.parametrize("enter", [str, inserted])
-@pytest.mark.parametrize("prompt", ["$ ", "root@node1:~# ", "[root@node1 ~]# ", "➜  ~ ", "  / # ", "$\u00a0", "[a@b\u00a0~]#\u00a0"])
+@pytest.mark.parametrize(
+    "prompt", ["$ ", "root@node1:~# ", "[root@node1 ~]# ", "➜  ~ ", "  / # ", "$\u00a0", "[a@b\u00a0~]#\u00a0"]
+)
 @pytest.mark.parametrize("second", ["    1", "> 1"])
 def test_a_line_continues_after_any_prompt(console, enter, prompt, second):
     assert last_line(console(*START, enter(f"{prompt}etcdctl put a \\\n{second}\nOK"), "print leader.contents")) == '["a=1"]'

@@ -232,7 +232,7 @@ Result<ConfirmOptions> with_museum_defaults(ConfirmOptions options) {
     options.etcd = text("v{}", cells[2].substr(0, plus));
     if (plus != std::string_view::npos)
       options.with.push_back(text("v{}", cells[2].substr(plus + 1)));
-    if (options.fixed.empty()) options.fixed = text("v{}", cells[3]);
+    if (options.fixed.empty() && cells[3] != "-") options.fixed = text("v{}", cells[3]);
     return options;
   }
   return fail(Errc::InvalidArgument,

@@ -55,6 +55,18 @@ std::string RealMemberLog::from(std::size_t offset) const {
   return all.substr(std::min(offset, all.size()));
 }
 
+// Every release logs "8e9e05c52164694d became candidate at term 7", also when it starts.
+std::optional<std::uint64_t> RealMemberLog::last_term() const {
+  constexpr std::string_view kBeforeTerm = " at term ";
+  const std::string all = from(0);
+  std::optional<std::uint64_t> out;
+  for (const std::string_view line : lines_in(all)) {
+    const std::size_t at = line.find(kBeforeTerm, line.find(" became "));
+    if (at != std::string_view::npos) out = leading_number(line.substr(at + kBeforeTerm.size()));
+  }
+  return out;
+}
+
 bool RealMemberLog::has_line(std::string_view pattern) const {
   const script::MessagePattern wanted(pattern);
   const std::string all = from(0);

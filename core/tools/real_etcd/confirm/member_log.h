@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,6 +28,8 @@ class RealMemberLog {
   // Keeps the lines since this offset from counting for `logged`, because confirm has caused them and not the script.
   void disregard_since(std::size_t offset) { disregarded_.emplace_back(offset, size()); }
   bool has_line(std::string_view pattern) const;
+  // The term in which the member has last changed its role; nothing if the log does not say.
+  std::optional<std::uint64_t> last_term() const;
 
  private:
   std::string path_;

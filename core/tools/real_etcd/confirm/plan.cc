@@ -79,12 +79,15 @@ Result<ConfirmPlan> plan_of(const script::Script& script, int oldest_minor) {
   const bool shows_bug = planner.has_bugs() && plan.model_reproduces;
   if (shows_bug) add_symptoms(plan, plain->commands, planner);
   if (!plan.checked.empty() || !plan.symptoms.empty()) return plan;
+  const std::string unchecked =
+      plan.unchecked.empty() ? "" : "\nNot checked:\n- " + joined(plan.unchecked, "\n- ");
   return unmapped(
       text("{}: nothing to check: {}. End the script with an `expect` about keys, revisions, "
-           "watches or a member's status",
+           "watches or a member's status{}",
            script.file,
            shows_bug ? "the script's clients see the same with and without the bug"
-                     : "the script's last `expect` has no condition that a client can evaluate"));
+                     : "the script's last `expect` has no condition that a client can evaluate",
+           unchecked));
 }
 
 std::string final_label(std::uint32_t member, std::string_view term) {

@@ -4,7 +4,7 @@
 // only controls the schedule, such as `deliver`, is approximated and listed. Any other line without a real counterpart
 // is an error here, before any process starts.
 //
-// The evidence is the part of the last `expect` that a client can evaluate. If the script switches bugs on, it is
+// The evidence is the part of the last `expect` that can be read on real etcd. If the script switches bugs on, it is
 // played once more without them. When the visible part of the `expect` holds there too, it proves nothing, so the
 // evidence also includes the symptoms: the responses, watch events and final states that differ between the two.
 // An `expect` need not hold in the model: a script may describe a bug that the model does not have.

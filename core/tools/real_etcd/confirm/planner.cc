@@ -146,7 +146,8 @@ void Planner::add_unmet(const Error& error) {
 }
 
 // A real lock or keep-alive does not record the events that it receives.
-std::string Planner::unobservable_term(const script::Expression& condition, int minor) const {
+std::optional<UnreadableTerm> Planner::unobservable_term(
+    const script::Expression& condition) const {
   for (const script::ExpressionNode& node : condition.nodes) {
     const auto* term = get_if<script::StateTerm>(&node.what);
     if (term == nullptr ||
@@ -154,9 +155,9 @@ std::string Planner::unobservable_term(const script::Expression& condition, int 
       continue;
     const auto* subject = get_if<script::Literal>(&condition.nodes[term->arguments.front()].what);
     if (subject != nullptr && sessions_.contains(get<std::string>(subject->value.held)))
-      return term->name;
+      return UnreadableTerm{term->name};
   }
-  return hidden_term(condition, minor);
+  return unreadable_term(condition, {oldest_minor_, world().member_count()});
 }
 
 real::Expect Planner::visible_part(const script::Expression& whole) {
@@ -169,12 +170,12 @@ real::Expect Planner::visible_part(const script::Expression& whole) {
     // Parsing the text again drops the nodes of the earlier operands.
     const script::Expression part =
         script::parse_invariant(script::to_text(operand)).value_or(operand);
-    const bool is_visible = unobservable_term(part, oldest_minor_).empty();
-    const bool lacks_call = !is_visible && unobservable_term(part, kFirstModuleMinor).empty();
-    (is_visible ? plan_.checked : plan_.unchecked)
-        .push_back(script::to_text(part) +
-                   (lacks_call ? text(" (etcd 3.{} has no call for it)", oldest_minor_) : ""));
-    if (!is_visible) continue;
+    if (const auto hidden = unobservable_term(part)) {
+      plan_.unchecked.push_back(script::to_text(part) +
+                                (hidden->reason.empty() ? "" : text(" ({})", hidden->reason)));
+      continue;
+    }
+    plan_.checked.push_back(script::to_text(part));
     step.conditions.push_back(part);
     plan_.checks_assertions = plan_.checks_assertions || asks_about_assertions(part);
     evidence_held_ = evidence_held_ && script::holds(part, model_.terms(part)).value_or(false);

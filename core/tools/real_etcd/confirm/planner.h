@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "real_etcd/confirm/plan.h"
+#include "real_etcd/confirm/readable_terms.h"
 #include "script/console/interpreter.h"
 
 namespace orrery::real_etcd {
@@ -58,8 +59,8 @@ class Planner {
   Result<void> map_command();
   Result<void> expect(const script::Arguments& arguments);
   void add_unmet(const Error& error);
-  // The first term in the condition that cannot be evaluated on real etcd, or "".
-  std::string unobservable_term(const script::Expression& condition, int minor) const;
+  // The first term in the condition that cannot be evaluated on real etcd.
+  std::optional<UnreadableTerm> unobservable_term(const script::Expression& condition) const;
   real::Expect visible_part(const script::Expression& whole);
   bool is_output_of_last_request(const script::Arguments& arguments) const;
   real::Expect expected_output(const script::Arguments& arguments);

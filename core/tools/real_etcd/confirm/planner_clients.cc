@@ -178,13 +178,13 @@ net::Lines Planner::lines_of(const client::Call& done) const {
     return simulated_lines(done.request, answer, world().member(no).plan().version);
   };
   if (!done.each) return lines_from(done.via, done.answer);
-  net::Lines lines;
+  LinesOfMembers responses;
   for (const client::CallPart& part : done.parts)
-    std::ranges::move(lines_from(part.via, part.answer), std::back_inserter(lines));
+    responses.emplace(part.via, lines_from(part.via, part.answer));
   // A failed login ends the call. The real run logs in at each endpoint that is left.
   for (std::size_t i = done.parts.size(); i < done.endpoints.size(); ++i)
-    std::ranges::move(lines_from(done.endpoints[i], done.answer), std::back_inserter(lines));
-  return lines;
+    responses.emplace(done.endpoints[i], lines_from(done.endpoints[i], done.answer));
+  return lines_by_member(responses);
 }
 
 void Planner::collect_answers() {
@@ -198,6 +198,8 @@ void Planner::collect_answers() {
       if (done->login.keeps_token)
         plan_.model[step.label].push_back(token_rejection_line(error.detail));
     }
+    // With --cluster, only the member list tells which members the call goes to.
+    if (done->each) step.members = done->endpoints;
     if (!done->each && done->via != 0) step.members = {done->via};
     prefer_endpoint(step.route.endpoints, done->via);
     step.is_stream = done->plan.is_stream;

@@ -34,8 +34,9 @@ bool Planner::are_connected(std::uint32_t a, std::uint32_t b) const {
 Result<void> Planner::wait(std::string_view name, const script::Arguments& arguments) {
   script::Expression until;
   if (arguments.has("CONDITION")) until = arguments.expression("CONDITION");
-  if (const std::string term = unobservable_term(until, oldest_minor_); !term.empty()) {
-    approximate(text("a client cannot observe `{}`, so the wait is as long as simulated", term));
+  if (const auto hidden = unobservable_term(until)) {
+    approximate(
+        text("a client cannot observe `{}`, so the wait is as long as simulated", hidden->name));
     until = {};
   }
   plan_.checks_assertions = plan_.checks_assertions || asks_about_assertions(until);

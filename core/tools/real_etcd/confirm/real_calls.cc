@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <iterator>
 #include <set>
 #include <utility>
 
@@ -80,9 +79,10 @@ void RealCalls::finish(Sent& sent) {
   out.call.style = step.command.style;
   out.call.invoked = exchanged.invoked;
   out.call.returned = exchanged.returned;
-  for (const RealClient::Reply& reply : exchanged.replies) {
-    std::ranges::move(real_lines(request, reply, sent.numbers), std::back_inserter(out.lines));
-  }
+  LinesOfMembers responses;
+  for (std::size_t i = 0; i < exchanged.replies.size(); ++i)
+    responses.emplace(step.members[i], real_lines(request, exchanged.replies[i], sent.numbers));
+  out.lines = lines_by_member(responses);
   const RealClient::Reply last =
       exchanged.replies.empty() ? RealClient::Reply() : exchanged.replies.back();
   server::CallAnswer answer;

@@ -4,66 +4,21 @@
 
 #include "base/strings/split.h"
 #include "platform/data_dir.h"
+#include "real_etcd/confirm/readable_terms.h"
 #include "script/console/show/etcd_assertions.h"
 #include "script/console/show/known_messages.h"
 #include "script/console/show/service_terms.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/expression/expression_terms.h"
-#include "script/language/text/command_tokens.h"
 
 namespace orrery::real_etcd {
 namespace {
 
 using script::Value;
 
-bool is_watch_term(std::string_view name) {
-  return course::is_one_of(name, {"events", "revision", "revisions", "values", "canceled"});
-}
-
-bool is_client_term(std::string_view name) {
-  return course::is_one_of(
-      name, {"calls", "answers", "error", "latency", "wrote", "read_back", "swapped", "told"});
-}
-
-bool is_lock_term(std::string_view name) {
-  return name == "holds" || name == "token";
-}
-
-bool is_list_of_names(std::string_view name) {
-  return course::is_one_of(name, {"members", "clients", "watches"});
-}
-
-// A client sees whether a member leads, but not whether it campaigns.
-bool names_other_role(const script::ExpressionNode& node) {
-  const auto* literal = get_if<script::Literal>(&node.what);
-  const auto* word = literal == nullptr ? nullptr : get_if<std::string>(&literal->value.held);
-  return word != nullptr && course::is_one_of(*word, {"follower", "precandidate", "candidate"});
-}
-
-bool is_range_term(std::string_view name) {
-  return course::is_one_of(
-      name, {"rev", "keys", "exists", "value", "version", "create_revision", "mod_revision"});
-}
-
-bool is_service_term(std::string_view name) {
-  return course::is_one_of(name, {"member_list", "listed_learners", "leases", "ttl", "alarms",
-                                  "db_size", "db_size_in_use"});
-}
-
-// The minor version that added the call or the field behind a term.
-int first_minor_with(std::string_view name) {
-  if (name == "auth_revision") return 5;
-  if (name == "alarms" || name == "db_size_in_use") return 4;
-  return course::is_one_of(name, {"hashkv", "compacted", "leases"}) ? 3 : 0;
-}
-
 Value signed_value(std::uint64_t number) {
   return {static_cast<std::int64_t>(number)};
-}
-
-bool is_file_term(std::string_view name) {
-  return name == "consistent_on_disk" || name == "commit_on_disk";
 }
 
 Result<Value> file_term(std::string_view name, const RealMember& member) {
@@ -90,23 +45,6 @@ Value real_history_term(std::string_view name, RealMember& member,
 bool asks_about_assertions(const script::Expression& expression) {
   return script::has_term(expression, "fails_verify") ||
          script::has_term(expression, "verify_error");
-}
-
-std::string hidden_term(const script::Expression& expression, int minor) {
-  for (const script::ExpressionNode& node : expression.nodes) {
-    const auto* term = get_if<script::StateTerm>(&node.what);
-    if (term == nullptr) continue;
-    const bool is_visible =
-        script::is_list_function(term->name) || is_watch_term(term->name) ||
-        is_range_term(term->name) || is_service_term(term->name) || is_client_term(term->name) ||
-        is_list_of_names(term->name) || is_lock_term(term->name) || is_file_term(term->name) ||
-        script::is_of_history(term->name) ||
-        (term->name == "role" && std::ranges::none_of(expression.nodes, names_other_role)) ||
-        course::is_one_of(term->name, {"leader", "lead", "status", "term", "commit", "applied",
-                                       "hashkv", "compacted", "auth_revision", "cluster_version"});
-    if (!is_visible || minor < first_minor_with(term->name)) return term->name;
-  }
-  return "";
 }
 
 Result<rpc::StatusResponse> RealTerms::status_of(std::uint32_t member) const {
@@ -136,15 +74,16 @@ std::uint32_t RealTerms::leader(const std::vector<std::uint32_t>& among) const {
 Result<Value> RealTerms::operator()(std::string_view name,
                                     const std::vector<Value>& arguments) const {
   if (name == "leader") return Value(script::member_text(leader()));
-  if (is_list_of_names(name)) return Value(names_of(name));
-  if (is_client_term(name)) return calls_.term(name, arguments);
+  const TermSource source = source_of_term(name);
+  if (source == TermSource::Names) return Value(names_of(name));
+  if (source == TermSource::Calls) return calls_.term(name, arguments);
   const auto& subject = get<std::string>(arguments.front().held);
   if (name == "revision" && !watches_.all().contains(subject)) {
     return (*this)("rev", {Value(subject == "leader" ? script::member_text(leader()) : subject)});
   }
-  if (is_lock_term(name) || (name == "canceled" && sessions_.contains(subject)))
+  if (source == TermSource::Lock || (name == "canceled" && sessions_.contains(subject)))
     return lock_term(name, subject);
-  if (is_watch_term(name)) return watch_term(name, subject);
+  if (source == TermSource::Watch) return watch_term(name, subject);
   if (subject.empty()) {
     return fail(Errc::InvalidState,
                 "the expression refers to the leader, but the real etcd cluster has no leader now");
@@ -152,14 +91,15 @@ Result<Value> RealTerms::operator()(std::string_view name,
   const auto member = leading_number<std::uint32_t>(std::string_view(subject).substr(1));
   if (!members_.contains(member)) return fail(Errc::NotFound, "there is no member " + subject);
   if (name == "status") return Value(members_.at(member)->status());
-  if (is_file_term(name)) return file_term(name, *members_.at(member));
-  if (script::is_of_history(name)) return real_history_term(name, *members_.at(member), arguments);
+  if (source == TermSource::Files) return file_term(name, *members_.at(member));
+  if (source == TermSource::History)
+    return real_history_term(name, *members_.at(member), arguments);
   if (name == "cluster_version") {
     return members_.at(member)->cluster_version().transform(
         [](const auto& one) { return Value(one); });
   }
-  if (is_range_term(name)) return key_term(name, member, arguments);
-  if (is_service_term(name)) return service_term(name, member, arguments);
+  if (source == TermSource::Range) return key_term(name, member, arguments);
+  if (source == TermSource::Service) return service_term(name, member, arguments);
   return member_term(name, member, arguments);
 }
 
@@ -312,7 +252,9 @@ Result<Value> RealTerms::member_term(std::string_view name, std::uint32_t member
   if (name == "role") {
     return Value(status->leader.value() == status->header.member_id ? "leader" : "follower");
   }
-  if (name == "term") return signed_value(status->raft_term);
+  // Status reports the term of the last entry that the member has applied, which stands still while it campaigns.
+  if (name == "term")
+    return signed_value(members_.at(member)->log().last_term().value_or(status->raft_term));
   return signed_value(name == "commit" ? status->raft_index : status->raft_applied_index);
 }
 

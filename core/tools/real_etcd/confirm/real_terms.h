@@ -20,9 +20,6 @@
 
 namespace orrery::real_etcd {
 
-// The first term in the expression that a client of etcd 3.`minor` cannot evaluate, or "" if there is none.
-std::string hidden_term(const script::Expression& expression, int minor);
-
 // Whether the expression needs etcd to run with ETCD_VERIFY.
 bool asks_about_assertions(const script::Expression& expression);
 
@@ -40,7 +37,7 @@ class RealTerms {
         sessions_(sessions),
         root_(std::move(root)) {}
 
-  // requires: a term that is not hidden, with type-checked arguments
+  // requires: a term that can be read (readable_terms.h), with type-checked arguments
   Result<script::Value> operator()(std::string_view name,
                                    const std::vector<script::Value>& arguments) const;
 

@@ -61,6 +61,15 @@ net::Lines simulated_lines(const rpc::Request& request,
                      [](const std::string& url) { return server::number_of_url(url); });
 }
 
+net::Lines lines_by_member(const LinesOfMembers& responses) {
+  if (responses.size() == 1) return responses.begin()->second;
+  net::Lines out;
+  for (const auto& [member, lines] : responses) {
+    for (const std::string& line : lines) out.push_back(text("{} (n{})", line, member));
+  }
+  return out;
+}
+
 std::string token_rejection_line(const std::string& message) {
   return "after a rejected token: " + message;
 }

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -24,6 +25,11 @@ net::Lines real_lines(const rpc::Request& request, const net::GrpcClient::Reply&
 net::Lines simulated_lines(const rpc::Request& request,
                            const std::optional<server::CallAnswer>& answer,
                            server::Version version = server::Version::V3_6);
+
+// The responses to a command that goes to each of several members, such as `endpoint status --cluster`, by member.
+using LinesOfMembers = std::multimap<std::uint32_t, net::Lines>;
+// With several members, each line names its own.
+net::Lines lines_by_member(const LinesOfMembers& responses);
 
 // The line that follows the response if a member first rejected the token that the client had kept.
 std::string token_rejection_line(const std::string& message);

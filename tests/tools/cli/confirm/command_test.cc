@@ -237,6 +237,20 @@ TEST(RealMemberLog, FindsTheLastWordsInEachOfEtcdsFormats) {
   EXPECT_EQ(last_words_in(R"({"level":"info","msg":"panic: a key"})"), "");
 }
 
+// Status reports the term of the last applied entry, so a member that campaigns in vain seems to stand still.
+TEST_F(ConfirmCommand, AMembersTermIsReadFromItsLogInEachOfEtcdsFormats) {
+  const auto term_in = [&](std::string_view log) {
+    return RealMemberLog(write("n1.log", log)).last_term();
+  };
+
+  EXPECT_EQ(term_in("raft2024/05/01 INFO: 8e9e became follower at term 3\n"
+                    "raft2024/05/01 INFO: 8e9e became candidate at term 7\n"
+                    "raft2024/05/01 INFO: 8e9e received MsgVoteResp from 91bc at term 9\n"),
+            7U);
+  EXPECT_EQ(term_in(R"({"level":"info","msg":"8e9e became pre-candidate at term 12"})"), 12U);
+  EXPECT_EQ(term_in("peer 91bc became active\n"), std::nullopt);
+}
+
 TEST(RealEndpoints, PassOverARefusedPortAlwaysAndOverASilentOneIfTheClientIsCareful) {
   const auto silent = net::Acceptor::listen("127.0.0.1", 0).value();
   const auto serving = net::Acceptor::listen("127.0.0.1", 0).value();
@@ -289,6 +303,14 @@ TEST_F(ConfirmCommand, AnIssueNumberSelectsItsScriptAndTheReleasesThatConfirmedI
 
   EXPECT_THAT(result.output, ::testing::HasSubstr("A1-lost-delete.crank\n"));
   EXPECT_THAT(result.output, ::testing::HasSubstr("each: etcd v3.5.16, etcd v3.5.37\n"));
+}
+
+TEST_F(ConfirmCommand, ABugWithoutAFixedReleaseHasNoControl) {
+  const auto result =
+      net::testing::shell(text("PATH='{0}' XDG_CACHE_HOME='{0}' '{1}' confirm {2}",
+                               scratch_.folder(), ORRERY_PROGRAM, "removed_leader_answers_reads"));
+
+  EXPECT_THAT(result.output, ::testing::HasSubstr("before the first run: etcd v3.4.16\n"));
 }
 
 TEST(MemberCommands, AGivenBinaryIsUsedAndGetsOnlyTheFlagsOfItsRelease) {

@@ -341,6 +341,57 @@ TEST(Plan, MembershipResponsesNameTheMembers) {
   EXPECT_THAT(plan->model.at("line 4, `member list`"), Contains("members: n1, n2 (learner)"));
 }
 
+// etcdctl goes through the members in the order of their IDs, which differ on real etcd.
+TEST(Plan, TheResponsesOfSeveralMembersAreKnownByTheirNames) {
+  const auto plan = planned(
+      "cluster 3\nsettle\npartition n1\nput a 1 --endpoints=n3\nrun 100ms\n"
+      "endpoint status --cluster --endpoints=n3\nexpect n1.rev == 1\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  const auto is_status = [](const real::Step& step) { return step.line == 6; };
+  const auto& status = get<real::SendRequest>(std::ranges::find_if(plan->steps, is_status)->what);
+  EXPECT_THAT(status.members, ::testing::UnorderedElementsAre(1U, 2U, 3U));
+  EXPECT_THAT(plan->model.at(status.label),
+              ::testing::IsSupersetOf({"header: revision: 1 (n1)", "header: revision: 2 (n2)",
+                                       "header: revision: 2 (n3)"}));
+  EXPECT_THAT(plan->model.at(status.label).front(), ::testing::EndsWith("(n1)"));
+}
+
+TEST(Plan, AConditionIsCheckedOnlyIfItsProbeReadsWhatItMeans) {
+  const struct {
+    int members;
+    int minor;
+    const char* condition;
+    const char* reason;  // null = it is checked
+  } rows[] = {
+      {3, 4, "n1.term > n3.term + 1", nullptr},
+      {3, 4, "n1.commit - n2.applied < 5", nullptr},
+      {3, 4, "max([n1.term, n2.term]) == n3.term", nullptr},
+      {1, 4, "n1.term == 2", nullptr},
+      {3, 5, "n1.term == 2", "compare two members"},
+      {3, 5, "n1.term in [2, 3]", "compare two members"},
+      {3, 5, "n1.applied == n1.rev", "compare two members"},
+      {3, 3, "n1.commit == n2.commit", "etcd 3.3 has no call"},
+      {3, 5, "n1.role != leader", nullptr},
+      {3, 5, "n1.role == n2.role", ""},
+      {3, 5, "n1.role == candidate", ""},
+      {3, 4, R"(logged("lost leader"))", nullptr},
+      {3, 5, R"(logged("slow fdatasync"))", nullptr},
+      {3, 4, R"(logged("slow fdatasync"))", "etcd 3.4 logs it in other words"},
+      {3, 5, R"(logged("became leader at term 2"))", "other numbers"},
+      {3, 5, R"(logged("slow watchers"))", "only a metric"},
+  };
+  for (const auto& row : rows) {
+    const auto script = script::read_script(
+        "s.crank", text("cluster {}\nexpect n1.rev == 1 and {}\n", row.members, row.condition));
+    ASSERT_TRUE(script) << script.error().detail;
+    const ConfirmPlan plan = plan_of(*script, row.minor).value();
+
+    EXPECT_EQ(plan.checked.size(), row.reason == nullptr ? 2U : 1U) << row.condition;
+    EXPECT_THAT(joined(plan.unchecked, ""), HasSubstr(row.reason == nullptr ? "" : row.reason));
+  }
+}
+
 constexpr std::string_view kDroppedTombstone =
     "cluster 1 --bug compact_drops_tombstone_at_rev\nput k 1\ndel k\nput j 1\ncompact 3\nsettle\n";
 
@@ -461,7 +512,8 @@ TEST(GoTest, AChosenLeaseIdIsRefusedByName) {
 }
 
 TEST(GoTest, ALineThatEtcdsFrameworkCannotPerformIsRefusedWithItsPosition) {
-  for (const char* line : {"hold n1 apply", "hold n1->n2", "freeze n2", "expect n1.term > 0"}) {
+  for (const char* line :
+       {"hold n1 apply", "hold n1->n2", "freeze n2", "expect n1.term > n2.term"}) {
     const bool is_last = std::string_view(line).starts_with("expect");
     const auto test =
         exported(text("cluster 3\n{}\n{}", line, is_last ? "" : "expect n3.rev == 1\n"));

@@ -21,7 +21,7 @@ CANDIDATES = [ROOT / "README.md", *sorted(ROOT.glob("docs/start/*.md")), *sorted
 PAGES = [page for page in CANDIDATES if BLOCK.search(page.read_text("utf-8"))]
 BOOK_SCRIPTS = sorted(ROOT.glob("docs/examples/book/*.crank"))
 SEPARATOR = "@@next@@"
-SLOW_MACHINE = re.compile(r"^(orrery: this build is not optimized|Trying faults, .* so far).*\n", re.MULTILINE)
+SLOW_MACHINE = re.compile(r"^(orrery: this build is not optimized|(Trying faults|Shrinking), .* so far).*\n", re.MULTILINE)
 POSITIONS = [
     r"\b[Ss]tep \d+( of \d+)?|\d+ steps",
     r"(\d+ +)?\d+\.\d{6}s",  # a time, and the step before it

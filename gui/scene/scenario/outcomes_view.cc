@@ -285,9 +285,10 @@ void add_finds(TextFlow& flow, const OutcomesModel& model) {
   flow.button("Keep", "scenario keep", true);
   flow.button("Discard", "scenario discard", false);
   flow.say(with_quotes(find.changes), Color::Bad);
-  flow.say(find.sign, Color::Text);
-  flow.new_line(2);
-  flow.say(find.window, Color::Text);
+  for (const std::string& part : {find.why, find.window, find.sign}) {
+    flow.say(with_quotes(part), Color::Text);
+    flow.new_line(2);
+  }
 }
 
 void add_map_menu(TextFlow& flow, const OutcomesModel& model) {

@@ -46,8 +46,6 @@ struct FaultRow {
   std::uint32_t weight = 1;
   std::string_view title = {};  // in a menu
   std::string_view verb = {};   // after its target
-  std::string_view sign =
-      {};  // what shows it on a real cluster; TARGET is the member, client or program
 };
 
 // In the order of FaultKind.

@@ -99,13 +99,16 @@ struct SearchWatcher {
   ProgressLine line;
   const outcomes::SearchRun* run = nullptr;
 
+  std::string reached() const {
+    if (run == nullptr) return "Planning the faults to try.";
+    if (run->best_so_far() != nullptr)
+      return text("{} runs in {:.0f} s, looking for more finds.", run->tally().runs,
+                  line.seconds());
+    return text("{} of at most {} runs in {:.0f} s, no find yet.", run->tally().trials,
+                run->planned_runs(), line.seconds());
+  }
   bool goes_on() {
-    if (line.is_due()) {
-      line.show(run == nullptr ? "Planning the faults to try."
-                               : text("{} runs in {:.0f} s, {}.", run->tally().runs, line.seconds(),
-                                      run->best_so_far() == nullptr ? "no find yet"
-                                                                    : "looking for more finds"));
-    }
+    if (line.is_due()) line.show(reached());
     return !platform::Interrupt::came();
   }
   ProgressCallback callback() {

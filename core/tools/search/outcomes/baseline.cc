@@ -144,7 +144,6 @@ FaultTrial Baseline::conclude(scenario::LinePlayer& player, scenario::UserLines 
     if (std::ranges::count(unchanged_.broken, one.invariant, &Violation::invariant) == 0)
       out.broken.push_back(std::move(one));
   }
-  out.elections = player.witness().elections().size();
   out.lines = std::move(lines);
   out.world = player.world();
   return out;
@@ -154,7 +153,7 @@ FaultTrial Baseline::try_at(const FaultMoment& moment, const AddedFault& fault, 
                             const ProgressCallback& progress) const {
   AddedCommand added{moment.line, command_of(fault, moment.revision)};
   // The step is the same as the event's, and needs no counting.
-  if (moment.event) {
+  if (moment.event || moment.is_idle) {
     while (lines_[added.line].end < moment.position) ++added.line;
     added.text = text("when steps >= {} {}", moment.position, added.text);
   }

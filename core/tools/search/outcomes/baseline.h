@@ -50,7 +50,6 @@ struct FaultTrial {
   std::size_t steps = 0;
   // False if a script would stop on the way, because the fault has made a wait fail.
   bool is_playable = true;
-  std::size_t elections = 0;
   scenario::UserLines lines = {};        // the baseline's, with what happened in them
   std::optional<sim::World> world = {};  // at the end
 };
@@ -68,7 +67,7 @@ class Baseline {
   // At the end of the last line.
   const scenario::LinePlayer& player() const { return checkpoints_.back(); }
   const sim::World& world_before(std::size_t line) const { return checkpoints_[line - 1].world(); }
-  // The index of that line. Before it, a fault only delays the cluster's start.
+  // The index of that line. A search tries no fault before it, but a find's window may begin there.
   std::size_t first_request() const;
   // The run itself, in which `broken` has everything that it violates.
   const FaultTrial& unchanged() const { return unchanged_; }

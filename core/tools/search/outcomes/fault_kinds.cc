@@ -173,9 +173,4 @@ std::string words_of(const AddedFault& fault) {
   return text("{} for {}", what, narration::time_text(fault.choice.duration));
 }
 
-std::string sign_of(const AddedFault& fault) {
-  return filled_in(std::string(row_of(fault.choice.kind).sign), "TARGET",
-                   argument_of({.party = fault.target.party, .program = fault.target.program}));
-}
-
 }  // namespace orrery::outcomes

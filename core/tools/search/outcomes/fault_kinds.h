@@ -68,7 +68,5 @@ std::string command_of(const AddedFault& fault, std::int64_t revision);
 std::string words_of(const FaultTarget& target);
 // "n1 crashes for 2 s"
 std::string words_of(const AddedFault& fault);
-// What would show it on a real cluster: `n1 logs "restarting local member"`.
-std::string sign_of(const AddedFault& fault);
 
 }  // namespace orrery::outcomes

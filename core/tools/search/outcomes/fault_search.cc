@@ -5,6 +5,7 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
+#include "search/outcomes/find_account.h"
 
 namespace orrery::outcomes {
 namespace {
@@ -152,7 +153,16 @@ SearchTally FaultSearch::try_alternatives(const Find& find, std::size_t steps, F
 Find FaultSearch::completed(const Find& find, const ProgressCallback& progress) const {
   if (find.faults.empty()) return find;
   const FaultStage stage = stage_of(find, progress);
-  return stage.baseline == nullptr ? find : with_window(find, stage, check_, progress);
+  Find out = stage.baseline == nullptr ? find : with_window(find, stage, check_, progress);
+  out.account = account_of(out, *baseline_, report(), progress);
+  return out;
+}
+
+std::size_t FaultSearch::most_runs(std::size_t job) const {
+  if (job == 0) return 0;
+  const PlannedJob& planned = jobs_.at(job - 1);
+  return planned.is_pair ? most_second_faults(singles_[planned.first])
+                         : std::min(singles_.size() - planned.first, kSinglesInAJob);
 }
 
 std::string FaultSearch::tried_text(std::size_t next_job, const SearchTally& tally) const {

@@ -35,11 +35,14 @@ class FaultSearch {
   // Job 0 tries the scenario without a fault.
   std::size_t job_count() const { return 1 + jobs_.size(); }
   bool is_of_pairs(std::size_t job) const { return job > 0 && jobs_.at(job - 1).is_pair; }
+  // How many runs the job takes at most.
+  std::size_t most_runs(std::size_t job) const;
   // If `finds` is empty, it returns at the first.
   SearchTally run_job(std::size_t job, FindList& finds, const ProgressCallback& progress) const;
   // Tries other faults in the place of a find's last one, until they have taken this many steps.
   SearchTally try_alternatives(const Find& find, std::size_t steps, FindList& finds,
                                const ProgressCallback& progress) const;
+  // The find with its window and its account.
   Find completed(const Find& find, const ProgressCallback& progress) const;
   // What the jobs before `next_job` have covered, as a sentence.
   std::string tried_text(std::size_t next_job, const SearchTally& tally) const;

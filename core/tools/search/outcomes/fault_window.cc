@@ -18,7 +18,7 @@ constexpr std::size_t kNearFailpoints = 24;
 constexpr std::size_t kLongestReach = 80;
 constexpr std::size_t kShortestReach = 2;
 constexpr std::size_t kStepsPerSide = 120'000;
-// If two moments are further apart, a window's edge may lie anywhere among the heartbeats between them.
+// If two moments are further apart, a window's edge is sought among the heartbeats between them.
 constexpr Nanos kSharpEdge = millis(100);
 // A narrower window may be a rare way to the same result, beside a common one in a later wait.
 constexpr Nanos kWideWindow = seconds(1);
@@ -54,6 +54,10 @@ bool is_as_good(const std::optional<Find>& other, const Find& find) {
 std::string moment_text(const Baseline& on, const FaultMoment& moment) {
   if (moment.line == on.lines().size()) return "the end of the scenario";
   const std::string line = excerpt(on.lines()[moment.line].text);
+  if (moment.is_idle) {
+    const Nanos waited = moment.time - on.world_before(moment.line).now().value();
+    return text("{} into {}", narration::time_text(waited), line);
+  }
   return moment.event ? text("\"{}\" in {}", moment.label, line) : text("the start of {}", line);
 }
 
@@ -81,29 +85,46 @@ WindowSide widen(std::size_t count, std::size_t reach, const auto& works) {
   return out;
 }
 
-// The fault works at `all[first]` and at `all[last]`, but not at their outer neighbors.
-FaultWindow window_between(const Baseline& on, const std::vector<const FaultMoment*>& all,
-                           std::size_t first, std::size_t last) {
-  const bool closes = last + 1 < all.size();
-  const FaultMoment& start = *all[first];
-  const FaultMoment& end = *all[closes ? last + 1 : last];
+// Two moments with only heartbeats between them, at one of which the fault works.
+struct WindowEdge {
+  FaultMoment earlier;
+  FaultMoment later;
+};
+
+// Bisects the steps between them. Returns the first moment at which the fault does what it does at the later one.
+FaultMoment sharpened(const Baseline& on, WindowEdge edge, bool works_later, const auto& works) {
+  if (edge.later.time <= edge.earlier.time + kSharpEdge.value()) return edge.later;
+  while (edge.earlier.position + 1 < edge.later.position) {
+    FaultMoment middle =
+        idle_moment(edge.earlier, std::midpoint(edge.earlier.position, edge.later.position),
+                    on.lines(), on.player().run().timeline());
+    FaultMoment& replaced = works(middle) == works_later ? edge.later : edge.earlier;
+    replaced = std::move(middle);
+  }
+  return edge.later;
+}
+
+// The fault works from `start` on. If the window `closes`, it no longer works at `end`.
+FaultWindow window_between(const Baseline& on, const FaultMoment& start, const FaultMoment& end,
+                           bool closes) {
   const Nanos width = end.time - start.time.value();
   const bool is_in_one_line = closes && start.event && start.line == end.line;
   std::string sentence = text(
       "It works from {}", is_in_one_line ? text("\"{}\"", start.label) : moment_text(on, start));
   if (closes) {
-    sentence += " until just before " + moment_text(on, end);
+    sentence += text(" until {}{}", end.is_idle ? "" : "just before ", moment_text(on, end));
   } else {
-    sentence += first == last ? " on" : " to " + moment_text(on, end);
+    const bool is_single = start.line == end.line && start.position == end.position;
+    sentence += is_single ? " on" : " to " + moment_text(on, end);
   }
   // The simulator gives no time to work that needs neither the disk nor the network.
   if (width == Nanos(0)) {
     const std::string steps = count_text(end.position - start.position, "step");
     return {closes ? text("{}, a window of only {}.", sentence, steps) : sentence + ".", width};
   }
-  std::string_view bound = closes ? "" : "at least ";
-  if (closes && end.time > all[last]->time + kSharpEdge.value()) bound = "up to ";
-  return {text("{}, a window of {}{}.", sentence, bound, narration::time_text(width)), width};
+  return {text("{}, a window of {}{}.", sentence, closes ? "" : "at least ",
+               narration::time_text(width)),
+          width};
 }
 
 void add_window(Find& find, const FaultStage& stage, const FindCheck& check,
@@ -111,8 +132,7 @@ void add_window(Find& find, const FaultStage& stage, const FindCheck& check,
   const Baseline& on = *stage.baseline;
   PlacedFault& found = find.faults.back();
   std::vector<const FaultMoment*> all;
-  for (std::size_t line = on.first_request(); line <= on.lines().size() && progress.lasts(0, 0);
-       ++line) {
+  for (std::size_t line = 1; line <= on.lines().size() && progress.lasts(0, 0); ++line) {
     for (const FaultMoment& moment : on.moments(line, progress)) {
       if (!stage.first || moment.position > stage.first->moment.position) all.push_back(&moment);
     }
@@ -121,20 +141,27 @@ void add_window(Find& find, const FaultStage& stage, const FindCheck& check,
     return one->line == found.moment.line && one->position == found.moment.position;
   });
   if (at == all.end()) return;
-  const auto works = [&](std::size_t i) {
+  const auto works = [&](const FaultMoment& moment) {
     return is_as_good(
-        check.judge({.faults = stage.faults_with(*all[i], found.fault)},
-                    stage.try_at(*all[i], found.fault, check.trial_end(), progress), progress),
+        check.judge({.faults = stage.faults_with(moment, found.fault)},
+                    stage.try_at(moment, found.fault, check.trial_end(), progress), progress),
         find);
   };
   const auto own = static_cast<std::size_t>(at - all.begin());
   const std::size_t reach =
       std::clamp(kStepsPerSide / (find.trial.steps + 1), kShortestReach, kLongestReach);
-  const WindowSide before = widen(own, reach, [&](std::size_t n) { return works(own - n); });
+  const WindowSide before = widen(own, reach, [&](std::size_t n) { return works(*all[own - n]); });
   const WindowSide after =
-      widen(all.size() - own - 1, reach, [&](std::size_t n) { return works(own + n); });
+      widen(all.size() - own - 1, reach, [&](std::size_t n) { return works(*all[own + n]); });
+  const std::size_t first = own - before.moments;
+  const std::size_t last = own + after.moments;
+  const bool closes = last + 1 < all.size();
+  const FaultMoment start =
+      first == 0 ? *all[first] : sharpened(on, {*all[first - 1], *all[first]}, true, works);
+  const FaultMoment end =
+      closes ? sharpened(on, {*all[last], *all[last + 1]}, false, works) : *all[last];
   if (!progress.lasts(0, 0)) return;
-  find.window = window_between(on, all, own - before.moments, own + after.moments);
+  find.window = window_between(on, start, end, closes);
   if (before.has_untried || after.has_untried)
     find.window->sentence += " Only some of the moments in between were tried.";
 }

@@ -1,5 +1,5 @@
 // Looks around the last fault of a find: for a moment at which real etcd could be stopped just as well, and for the
-// edges of the window in which the fault works.
+// edges of the window in which the fault works. They may lie in any line, also in the middle of a wait.
 #pragma once
 
 #include <memory>

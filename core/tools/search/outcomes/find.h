@@ -53,6 +53,26 @@ struct FaultWindow {
   Nanos width;
 };
 
+// A fact of Why?'s answer about a find's run.
+struct FindFact {
+  std::string kind;  // why/question/fact_kinds.h
+  Nanos time;
+  std::string sentence;
+};
+
+// A message that these members log with a find's faults, and never without them.
+struct TellingMessage {
+  std::string pattern;  // as `logged` takes it
+  std::vector<std::uint32_t> members;
+};
+
+// What happens in a find's run (find_account.h).
+struct FindAccount {
+  std::string why;  // the opening of the answer; empty if Why? has none
+  std::vector<FindFact> facts;
+  std::vector<TellingMessage> messages;
+};
+
 struct Find {
   // In the order in which they strike. None if the scenario has the symptom as it is.
   std::vector<PlacedFault> faults = {};
@@ -60,10 +80,12 @@ struct Find {
   std::string evidence = {};
   std::vector<ChangedResult> changes = {};
   std::size_t harmed_line = 0;  // the first at or after the last fault whose result it changes
-  bool changes_leader = false;
+  // The line whose result is the symptom, or else one whose result the faults change.
+  std::optional<std::size_t> subject = {};
   FaultTrial trial = {};
   std::optional<sim::World> control = {};  // at the end of the same lines without the faults
   std::optional<FaultWindow> window = {};  // of the last fault
+  std::optional<FindAccount> account = {};
 
   std::vector<Mechanism> mechanisms() const;
   // In the order of a script.

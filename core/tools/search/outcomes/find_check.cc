@@ -96,6 +96,17 @@ void note_harm(Find& find, const FaultTrial& control) {
   const std::size_t struck = find.faults.back().command.line;
   const auto next = std::ranges::lower_bound(harmed, struck);
   find.harmed_line = next == harmed.end() ? struck : *next;
+  if (!harmed.empty()) find.subject = next == harmed.end() ? harmed.back() : *next;
+}
+
+std::optional<std::size_t> first_line_with(const Goal& goal, const FaultTrial& trial) {
+  for (std::size_t i = 0; i < trial.results.size(); ++i) {
+    const ClientResult& got = trial.results[i].client;
+    const bool breaks_guarantee =
+        goal.kind == Goal::Kind::BrokenGuarantee && got.kind >= ClientResult::Kind::Stale;
+    if (breaks_guarantee || shows_goal(goal, trial.lines[i], got)) return i;
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -180,10 +191,14 @@ std::optional<Find> FindCheck::judge(Find find, FaultTrial trial,
   find.waits = trial.tail;
   find.evidence = evidence_in(trial);
   find.changes = other_changes(report_, trial, without);
-  find.changes_leader = trial.elections > without.elections;
   find.trial = std::move(trial);
   find.control = without.world;
   note_harm(find, without);
+  if (const auto line = report_.goal ? first_line_with(*report_.goal, find.trial) : std::nullopt) {
+    find.subject = line;
+  } else if (!find.trial.broken.empty()) {
+    find.subject.reset();  // the violation is the news, and not what the faults did on the way
+  }
   return find;
 }
 

@@ -1,11 +1,13 @@
 #include "search/outcomes/find_report.h"
 
 #include <array>
+#include <ranges>
 
 #include "base/json.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/plural.h"
 #include "base/text.h"
+#include "narration/list_format.h"
 
 namespace orrery::outcomes {
 namespace {
@@ -44,25 +46,43 @@ std::string changes_text(const std::vector<ChangedResult>& changes) {
                               joined(parts, "; "));
 }
 
+// `The fault makes n1 log "restarting local member", and n3 log "peer became inactive".`
+std::string messages_text(const std::vector<TellingMessage>& messages, std::size_t faults) {
+  if (messages.empty()) {
+    return text("{} no trace in the simulated members' logs.",
+                plural(faults, "The fault leaves", "The faults leave"));
+  }
+  std::vector<std::string> parts;
+  for (const auto& group : messages | std::views::chunk_by([](const auto& a, const auto& b) {
+                             return a.members == b.members;
+                           })) {
+    std::vector<std::string> members;
+    for (const std::uint32_t no : group.front().members) members.push_back(text("n{}", no));
+    std::vector<std::string> patterns;
+    for (const TellingMessage& one : group) patterns.push_back(quoted(one.pattern));
+    parts.push_back(
+        text("{} log {}", narration::format_list(members), narration::format_list(patterns)));
+  }
+  return text("{} {}.", plural(faults, "The fault makes", "The faults make"),
+              joined(parts, ", and "));
+}
+
 }  // namespace
 
 FindWords words_of(const Find& find) {
-  if (find.faults.empty()) return {"No other fault is needed", find.evidence + ".", {}, {}, {}};
+  if (find.faults.empty()) return {"No other fault is needed", find.evidence + "."};
   std::vector<std::string> titles;
   std::vector<std::string> descriptions;
-  std::vector<std::string> signs;
   for (const PlacedFault& one : find.faults) {
     titles.push_back(mechanism_words(one));
     descriptions.push_back(one.description);
-    if (signs.empty() || signs.front() != sign_of(one.fault)) signs.push_back(sign_of(one.fault));
   }
   return {.title = as_sentence_start(joined(titles, ", and then ")),
           .description = as_sentence_start(joined(descriptions, ". Then ")) + ".",
+          .why = find.account ? find.account->why : "",
           .window = find.window ? find.window->sentence : "",
           .changes = changes_text(find.changes),
-          .sign = text(
-              "On a real cluster, {}. {}", joined(signs, ", and "),
-              find.changes_leader ? "There is a new election." : "The leader stays the same.")};
+          .sign = find.account ? messages_text(find.account->messages, find.faults.size()) : ""};
 }
 
 std::string summary_of(const Find& find) {
@@ -95,7 +115,7 @@ std::string finds_text(const SearchRun& run) {
     const FindWords words = words_of(find);
     out += text("{}. {}\n   {}\n", ++number, words.title, words.description);
     for (const AddedCommand& one : find.commands()) out += text("     {}\n", one.text);
-    for (const std::string& part : {words.window, words.changes, words.sign}) {
+    for (const std::string& part : {words.why, words.window, words.changes, words.sign}) {
       if (!part.empty()) out += text("   {}\n", part);
     }
   }
@@ -111,6 +131,8 @@ std::string find_json(const Find& find, const std::string& script, const std::st
            {"waits", find.waits},
            {"evidence", find.evidence},
            {"changes", Json::array()},
+           {"why", words.why},
+           {"facts", Json::array()},
            {"sign", words.sign},
            {"window", nullptr}};
   for (const Mechanism& one : find.mechanisms())
@@ -120,6 +142,11 @@ std::string find_json(const Find& find, const std::string& script, const std::st
   for (const ChangedResult& one : find.changes) {
     out["changes"].push_back(
         {{"line", one.line + 1}, {"text", one.text}, {"result", one.now}, {"was", one.was}});
+  }
+  const FindAccount account = find.account.value_or(FindAccount());
+  for (const FindFact& one : account.facts) {
+    out["facts"].push_back(
+        {{"kind", one.kind}, {"nanoseconds", one.time.value()}, {"sentence", one.sentence}});
   }
   if (find.window)
     out["window"] = {{"sentence", words.window}, {"nanoseconds", find.window->width.value()}};

@@ -13,9 +13,10 @@ namespace orrery::outcomes {
 struct FindWords {
   std::string title;        // "The leader has a slow disk"
   std::string description;  // "n3 has a slow disk for 3 s, after n1 has the entry."
-  std::string window;
-  std::string changes;
-  std::string sign;  // how to tell it apart on a real cluster
+  std::string why = {};     // how that leads to the symptom
+  std::string window = {};
+  std::string changes = {};
+  std::string sign = {};  // what the members log because of it
 };
 
 FindWords words_of(const Find& find);

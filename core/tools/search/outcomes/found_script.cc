@@ -133,8 +133,8 @@ std::string script_of(const Find& find, const FaultSearch& search,
   std::string out = comment_of(find.evidence);
   if (!find.faults.empty()) {
     const FindWords words = words_of(find);
-    out += comment_of(words.title + ": " + words.description) + comment_of(words.window) +
-           comment_of(words.changes) + comment_of(words.sign);
+    out += comment_of(words.title + ": " + words.description) + comment_of(words.why) +
+           comment_of(words.window) + comment_of(words.changes) + comment_of(words.sign);
   }
   std::vector<AddedCommand> added = find.commands();
   if (const auto error = passing_error(find, search, progress)) added.insert(added.begin(), *error);

@@ -68,10 +68,8 @@ bool is_client_error(std::string_view goal) {
     // "request timed out" is another error than "request timed out, possibly due to ...".
     return at != std::string_view::npos && !goal.substr(at + error.size()).starts_with(", ");
   };
-  for (unsigned code = 0; code <= UINT8_MAX; ++code) {
-    if (is_quoted(wire_text(static_cast<Errc>(code)))) return true;
-  }
-  return is_quoted(kContextDeadline) ||
+  return std::ranges::any_of(script::simulated_errors(), is_quoted) ||
+         is_quoted(kContextDeadline) ||
          is_quoted(script::message_within(MessageKind::ClientError, goal));
 }
 

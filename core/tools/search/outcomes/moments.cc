@@ -152,8 +152,17 @@ std::optional<std::vector<FaultMoment>> moments_of(const scenario::UserLines& li
   return out;
 }
 
+FaultMoment idle_moment(const FaultMoment& earlier, std::size_t position,
+                        const scenario::UserLines& lines, const sim::Timeline& timeline) {
+  FaultMoment out{.line = earlier.line, .position = position, .is_idle = true};
+  while (lines[out.line].end < position) ++out.line;
+  add_targets(sim::Timeline(timeline).world_at(position), out);
+  return out;
+}
+
 std::string anchored(const FaultMoment& moment, const AddedFault& fault) {
   const std::string command = command_of(fault, moment.revision);
+  if (moment.is_idle) return text("when steps >= {} {}", moment.position, command);
   return moment.event ? text("when {} {}", to_text(*moment.event), command) : command;
 }
 
@@ -161,7 +170,8 @@ std::string describe(const AddedFault& fault, const FaultMoment& moment,
                      const scenario::UserLines& lines) {
   if (moment.event) return text("{}, after {}", words_of(fault), moment.label);
   if (moment.line == lines.size()) return words_of(fault) + ", after the last line";
-  return text("{}, before {}", words_of(fault), excerpt(lines[moment.line].text));
+  return text("{}, {} {}", words_of(fault), moment.is_idle ? "during" : "before",
+              excerpt(lines[moment.line].text));
 }
 
 std::string source_of_step(const sim::Timeline& timeline, std::size_t position) {

@@ -1,5 +1,6 @@
 // A FaultMoment is a point of a scenario's run at which a fault can strike: before a line, after a step of the work
-// that the line sets off, or after the last line. The heartbeats of an idle cluster are no moments.
+// that the line sets off, or after the last line. The heartbeats of an idle cluster are moments only for the edges
+// of a find's window.
 #pragma once
 
 #include <cstddef>
@@ -23,6 +24,7 @@ struct FaultMoment {
   std::optional<script::StepEvent> failpoint = {};  // at which real etcd could be stopped here
   std::string label = {};                           // a few words: "n1 has the entry"
   std::string sentence = {};                        // the same in full
+  bool is_idle = false;  // among the heartbeats of a wait, where only its position names it
   // -- what a fault can aim at
   std::uint32_t actor = 0;  // the member that took the last step
   bool commits_backend = false;
@@ -40,6 +42,10 @@ struct FaultMoment {
 std::optional<std::vector<FaultMoment>> moments_of(const scenario::UserLines& lines,
                                                    std::size_t line, const script::Interpreter& run,
                                                    const ProgressCallback& progress);
+
+// The moment at a position between `earlier` and the next moment of its scenario.
+FaultMoment idle_moment(const FaultMoment& earlier, std::size_t position,
+                        const scenario::UserLines& lines, const sim::Timeline& timeline);
 
 // The line that injects a fault at this moment, when it stands before the moment's line.
 std::string anchored(const FaultMoment& moment, const AddedFault& fault);

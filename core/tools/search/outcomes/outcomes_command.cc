@@ -40,7 +40,13 @@ Result<void> print_map(const scenario::EditableScenario& scenario,
   if (!baseline) return fail(baseline.error());
   OutcomeMap map(*std::move(baseline), with_usual_durations(*choices));
   // What was tried is printed even after Ctrl-C.
-  while (map.steps() < kSearchBudget && map.advance(during, progress)) {
+  std::size_t cells = 0;  // not known until the first has been tried
+  std::size_t tried = 0;
+  const ProgressCallback by_cells{
+      [&](std::uint64_t, std::uint64_t) { return progress.lasts(tried, cells); }};
+  while (map.steps() < kSearchBudget && map.advance(during, by_cells)) {
+    cells = map.cells(during);
+    tried = map.tried(during);
   }
   print_freely(outcome, arguments.is_on("--json") ? map_json(map, subject, during)
                                                   : map_text(map, subject, during));
@@ -84,11 +90,12 @@ Result<void> add_find(scenario::EditableScenario& scenario, script::Interpreter&
 }
 
 Result<void> print_finds(scenario::EditableScenario& scenario, script::Interpreter& run,
-                         const script::Arguments& arguments, script::Outcome& outcome) {
+                         const script::Arguments& arguments, const ProgressCallback& progress,
+                         script::Outcome& outcome) {
   if (run.is_lab_run()) return fail(Errc::InvalidState, "the lines of a lab cannot be edited");
   const auto found = query_in(arguments, without_asides(scenario.lines()).size())
                          .and_then([&](const OutcomeQuery& query) {
-                           return find_outcome(scenario, query, run.progress_callback());
+                           return find_outcome(scenario, query, progress);
                          });
   if (!found) return fail(found.error());
   const auto pick = static_cast<std::size_t>(arguments.count("--pick", 1));
@@ -144,14 +151,15 @@ Result<FoundOutcome> find_outcome(const scenario::EditableScenario& scenario,
 }
 
 Result<void> run_outcomes_command(scenario::EditableScenario& scenario, script::Interpreter& run,
-                                  const script::Arguments& arguments, script::Outcome& outcome) {
+                                  const script::Arguments& arguments,
+                                  const ProgressCallback& progress, script::Outcome& outcome) {
   if (!scenario.follow(run, run.progress_callback())) return run.stopped();
   if (!scenario.refusal().empty()) return fail(Errc::Unsupported, scenario.refusal());
   if (arguments.has("--find") || arguments.is_on("--expected"))
-    return print_finds(scenario, run, arguments, outcome);
+    return print_finds(scenario, run, arguments, progress, outcome);
   if (arguments.has("--pick"))
     return fail(Errc::InvalidArgument, "--pick chooses among the finds of --find or --expected");
-  return print_map(scenario, arguments, run.progress_callback(), outcome);
+  return print_map(scenario, arguments, progress, outcome);
 }
 
 }  // namespace orrery::outcomes

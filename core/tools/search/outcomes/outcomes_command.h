@@ -10,8 +10,10 @@
 
 namespace orrery::outcomes {
 
+// `progress` hears how much of the map or the search is done.
 Result<void> run_outcomes_command(scenario::EditableScenario& scenario, script::Interpreter& run,
-                                  const script::Arguments& arguments, script::Outcome& outcome);
+                                  const script::Arguments& arguments,
+                                  const ProgressCallback& progress, script::Outcome& outcome);
 
 struct OutcomeQuery {
   std::string goal = {};  // as the user wrote it; may be empty if `uses_expects`

@@ -386,6 +386,10 @@ std::vector<FaultCandidate> second_faults(const Baseline& plain, const Baseline&
   return out;
 }
 
+std::size_t most_second_faults(const FaultCandidate& first) {
+  return only_marks_the_disk(first) ? kCrashesOfTheStruck : kSecondFaults;
+}
+
 std::vector<FaultCandidate> alternatives(const Baseline& baseline, const FaultCandidate& found,
                                          std::size_t harmed_line, const FaultLimits& limits) {
   // Divisible by the usual numbers of targets and durations.

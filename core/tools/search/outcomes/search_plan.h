@@ -41,6 +41,9 @@ std::vector<FaultCandidate> second_faults(const Baseline& plain, const Baseline&
                                           const FaultCandidate& first, const FaultLimits& limits,
                                           const ProgressCallback& progress);
 
+// How many of them there can be.
+std::size_t most_second_faults(const FaultCandidate& first);
+
 // Every kind of fault at every target, at the moment of a find and at a few stages of the line that it harms. Each
 // mechanism gets the same moments, so the weights of those that reach the goal can be compared.
 std::vector<FaultCandidate> alternatives(const Baseline& baseline, const FaultCandidate& found,

@@ -1,6 +1,7 @@
 #include "search/outcomes/search_run.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/strings/plural.h"
 #include "base/text.h"
@@ -16,13 +17,36 @@ constexpr std::size_t kStepsForAnExactFind = 1'500'000;
 
 }  // namespace
 
+SearchRun::SearchRun(const FaultSearch& search, const SearchLimits& limits,
+                     ProgressCallback progress)
+    : search_(search),
+      limits_(limits),
+      progress_{[this, caller = std::move(progress)](std::uint64_t, std::uint64_t) {
+        return caller.lasts(done_, planned_runs_);
+      }},
+      job_(limits.first_job) {
+  for (std::size_t job = job_; job < search.job_count(); job += limits.job_stride)
+    planned_runs_ += search.most_runs(job);
+}
+
 bool SearchRun::can_go_on() const {
   return job_ < search_.job_count() && tally_.steps < limits_.budget && progress_.lasts(0, 0);
 }
 
+// The search ends with its plan or with its budget, so the one that is nearer to its end counts.
+void SearchRun::leave_job() {
+  passed_runs_ += search_.most_runs(job_);
+  job_ += limits_.job_stride;
+  if (!list_.empty()) return;
+  const std::uint64_t spent = std::min(tally_.steps, limits_.budget);
+  const auto by_budget =
+      static_cast<std::size_t>(planned_runs_ * spent / std::max<std::uint64_t>(limits_.budget, 1));
+  done_ = std::max(passed_runs_, by_budget);
+}
+
 void SearchRun::skip_next_job(const SearchTally& tally) {
   tally_ += tally;
-  job_ += limits_.job_stride;
+  leave_job();
   ++jobs_done_;
 }
 
@@ -34,7 +58,7 @@ void SearchRun::run_next_job() {
     first_find_job_ = job_;
     ++jobs_done_;
   } else if (progress_.lasts(0, 0)) {
-    job_ += limits_.job_stride;
+    leave_job();
     if (!had_find) ++jobs_done_;
   }
 }
@@ -51,7 +75,7 @@ void SearchRun::look_for_other_mechanisms() {
     for (const std::size_t end = tally_.steps + steps;
          can_go_on() && tally_.steps < end && !is_enough();) {
       const bool is_needless = search_.is_of_pairs(job_) && best_so_far()->faults.size() == 1;
-      is_needless ? void(job_ += limits_.job_stride) : run_next_job();
+      is_needless ? leave_job() : run_next_job();
     }
   };
   look_around();
@@ -66,9 +90,15 @@ void SearchRun::look_for_other_mechanisms() {
 void SearchRun::finish() {
   while (seeks_first_find()) run_next_job();
   if (list_.empty()) return;
+  // The first find, the other mechanisms and the windows count alike.
+  finish_part(3);
   if (!best_so_far()->faults.empty()) look_for_other_mechanisms();
-  for (const Find* one : list_.ranked()) {
-    if (finds_.size() < limits_.finds) finds_.push_back(search_.completed(*one, progress_));
+  finish_part(2);
+  const std::vector<const Find*> ranked = list_.ranked();
+  const std::size_t count = std::min(ranked.size(), limits_.finds);
+  for (std::size_t i = 0; i < count; ++i) {
+    finds_.push_back(search_.completed(*ranked[i], progress_));
+    finish_part(count - i);
   }
 }
 

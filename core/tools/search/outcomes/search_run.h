@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "search/outcomes/closing_verdict.h"
@@ -26,13 +25,17 @@ struct SearchLimits {
 
 class SearchRun {
  public:
-  // The search must outlive it.
-  SearchRun(const FaultSearch& search, const SearchLimits& limits, ProgressCallback progress)
-      : search_(search), limits_(limits), progress_(std::move(progress)), job_(limits.first_job) {}
+  // The search must outlive it. `progress` hears how much of the whole search is done.
+  SearchRun(const FaultSearch& search, const SearchLimits& limits, ProgressCallback progress);
+  SearchRun(const SearchRun&) = delete;
+  SearchRun& operator=(const SearchRun&) = delete;
+  ~SearchRun() = default;
 
   // -- The first part
   bool seeks_first_find() const { return list_.empty() && can_go_on(); }
   std::size_t next_job() const { return job_; }
+  // How many runs it takes at most.
+  std::size_t planned_runs() const { return planned_runs_; }
   void run_next_job();
   // Another process has run the next job, and found nothing.
   void skip_next_job(const SearchTally& tally);
@@ -56,11 +59,17 @@ class SearchRun {
 
  private:
   bool can_go_on() const;
+  void leave_job();
+  // Counts one of this many equal parts of the remaining work as done.
+  void finish_part(std::size_t parts) { done_ += (planned_runs_ - done_) / parts; }
   void look_for_other_mechanisms();
 
   const FaultSearch& search_;
   SearchLimits limits_;
-  ProgressCallback progress_;
+  ProgressCallback progress_;  // a trial's own progress never reaches the caller
+  std::size_t planned_runs_ = 0;
+  std::size_t passed_runs_ = 0;  // that were planned for the jobs before `job_`
+  std::size_t done_ = 0;         // out of `planned_runs_`
   std::size_t job_;
   std::size_t jobs_done_ = 0;
   std::size_t first_find_job_ = 0;

@@ -70,6 +70,16 @@ TEST(GoalReading, AGoalThatNoRunCouldMeetIsRefusedWithAdvice) {
       {R"(not loged("slow fdatasync"))", "did you mean logged?"},
       {"lost leadr", "lost leader"},
       {"etcdserver: request timed otu", R"(did you mean "etcdserver: request timed out"?)"},
+      // Each of their parts is in some message.
+      {"raft: stopped", "no simulated client or member can print"},
+      {"mvcc: no leader", "no simulated client or member can print"},
+      {"etcdserver: stopped", "no simulated client or member can print"},
+      {"request 7 stopped", "no simulated client or member can print"},
+      {R"(logged("raft: stopped"))", "no simulated member can log"},
+      // etcd has these errors, but no simulated member sends them.
+      {"etcdserver: server stopped", "no simulated client or member can print"},
+      {"rpc error: code = Unavailable desc = etcdserver: not capable", "no simulated client"},
+      {R"(c1.error == "etcdserver: server stopped")", "no simulated client can get"},
       {"the flux capacitor is empty", "no simulated client or member can print"},
       {R"(false and logged("slow fdatasinc"))", R"(did you mean "slow fdatasync"?)"},
       {R"(c2.error != "")", "no such client"},

@@ -324,7 +324,83 @@ TEST(Search, ADiskCanBeSlowWithoutAnElection) {
                        "c1.latency < 2s and leader.term == 2",
                        "", "disk", true));
   ASSERT_FALSE(finds.empty());
-  EXPECT_FALSE(finds[0].changes_leader);
+  EXPECT_EQ(finds[0].trial.world->member(1).running().raft.term(), Term(2));
+}
+
+TEST(Search, AFindIsDescribedByTheFactsOfItsOwnRun) {
+  const std::vector<Find> finds =
+      finds_of(planned("cluster 3; settle; put a 1", "failed-write", "crash,cut-off"));
+  ASSERT_GE(finds.size(), 2U);
+  for (const Find& find : finds) {
+    const auto& facts = find.account.value().facts;
+    EXPECT_TRUE(std::ranges::contains(facts, "call-failed", &FindFact::kind));
+    EXPECT_TRUE(std::ranges::contains(facts, "took-effect", &FindFact::kind));
+    const bool is_of_client = find.mechanisms().front().role == TargetRole::Client;
+    EXPECT_THAT(words_of(find).why, HasSubstr(is_of_client ? "did not reach c1" : "stopped"));
+    EXPECT_THAT(words_of(find).sign, HasSubstr(is_of_client ? "no trace" : "restarting"));
+  }
+}
+
+// The scenario's own partition brings an election, with and without the fault.
+TEST(Search, AFindsMessagesAreInItsLogsAndNotInItsControls) {
+  const FaultSearch search =
+      planned("cluster 3 --as v3.4.23; settle; put a 1; partition leader; get a --endpoints=n2",
+              "context deadline exceeded", "crash,isolate");
+  const auto has_logged = [&](std::span<const AddedCommand> faults, const Find& find,
+                              const std::string& condition) {
+    scenario::UserLines lines = search.baseline().lines_with(faults, find.waits);
+    lines.push_back(scenario::parse_line("expect " + condition).value());
+    scenario::LinePlayer(search.baseline().config(), scenario::LinePlayer::Use::Trial)
+        .play_all(lines, {});
+    return lines.back().error.empty();
+  };
+  std::size_t messages = 0;
+  for (const Find& find : finds_of(search)) {
+    for (const TellingMessage& one : find.account.value().messages) {
+      const std::string logged = text("n{}.logged({})", one.members.front(), quoted(one.pattern));
+      EXPECT_TRUE(has_logged(find.commands(), find, logged)) << logged;
+      EXPECT_TRUE(has_logged({}, find, "not " + logged)) << logged;
+      ++messages;
+    }
+  }
+  EXPECT_GT(messages, 0U);
+}
+
+// etcd refuses the removal unless n2 has been connected for five seconds.
+TEST(Search, AWindowReachesIntoTheWaitBeforeTheFirstRequest) {
+  const std::vector<Find> finds =
+      finds_of(planned("cluster 2; settle; run 8s; member remove n1 --endpoints=n1",
+                       "unhealthy cluster", "crash=300ms"));
+  ASSERT_FALSE(finds.empty());
+  const FaultWindow window = finds[0].window.value();
+  EXPECT_THAT(window.sentence, HasSubstr(R"(s into "run 8s" until just before)"));
+  EXPECT_GE(window.width, millis(5'200));
+  EXPECT_LE(window.width, millis(5'600));
+}
+
+TEST(Search, AWindowEndsInTheMiddleOfAWait) {
+  const std::vector<Find> finds =
+      finds_of(planned("cluster 1; settle; lease grant 20; run 10s",
+                       R"(n1.status == up and n1.term == 3)", "crash=3s"));
+  ASSERT_FALSE(finds.empty());
+  EXPECT_THAT(finds[0].window.value().sentence, ::testing::ContainsRegex("until [0-9.]+ s into"));
+}
+
+TEST(Search, ItsProgressHasATotalAndNeverFalls) {
+  for (const char* goal : {"failed-write", "broken-guarantee"}) {
+    const FaultSearch search = planned("cluster 1; settle; put a 1", goal, "crash");
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> heard;
+    SearchRun run(search, {}, {[&](std::uint64_t done, std::uint64_t all) {
+                    if (heard.empty() || heard.back() != std::pair(done, all))
+                      heard.emplace_back(done, all);
+                    return true;
+                  }});
+    run.finish();
+    ASSERT_GT(heard.size(), 1U) << goal;
+    EXPECT_TRUE(std::ranges::is_sorted(heard)) << goal;
+    for (const auto& [done, all] : heard) EXPECT_TRUE(all == run.planned_runs() && done <= all);
+    EXPECT_TRUE(!run.finds().empty() || run.tally().trials == run.planned_runs());
+  }
 }
 
 TEST(Search, SaysWhichOtherResultsAFindChanges) {

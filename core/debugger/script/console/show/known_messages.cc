@@ -80,7 +80,10 @@ struct PrintableMessage {
 };
 
 PrintableMessage printable_message(std::string_view format, bool is_fragment) {
-  const std::string pattern = pattern_of_format(format);
+  std::string pattern = pattern_of_format(format);
+  // A literal with a blank at either end is joined to another text there.
+  if (pattern.ends_with(' ')) pattern += kAnything;
+  if (pattern.starts_with(' ') || pattern.starts_with(':')) pattern.insert(0, kAnything);
   PrintableMessage out{.words = {}, .head = {}, .is_fragment = is_fragment};
   for (const std::string_view part : parts_between(pattern, kAnything))
     out.words += message_words(part) + "|";
@@ -147,10 +150,8 @@ PrintableMessages assertion_messages() {
 
 PrintableMessages client_errors() {
   PrintableMessages out{printable_message(kContextDeadline, true)};
-  for (unsigned code = 0; code <= std::numeric_limits<std::uint8_t>::max(); ++code) {
-    const std::string_view message = wire_text(static_cast<Errc>(code));
-    if (!message.empty()) out.push_back(printable_message(message, true));
-  }
+  for (const std::string_view error : simulated_errors())
+    out.push_back(printable_message(error, true));
   for (const debugger::EmbeddedSource& file : debugger::embedded_sources()) {
     if (file.path.starts_with("sim/client/")) {
       add_literals(file.text, "", out);
@@ -174,6 +175,41 @@ bool is_in_fragment(MessageKind kind, const std::string& phrase) {
   return std::ranges::any_of(messages_of(kind), [&](const PrintableMessage& one) {
     return one.is_fragment && has_phrase(one, phrase);
   });
+}
+
+// How the phrases before a place in a text can end.
+enum class PhraseEnd : std::uint8_t { Impossible, AtEnd, AtHole };
+
+// Notes where one fragment can end, if it supplies the phrases from `first` on.
+void note_ends(const PrintableMessage& fragment, const std::vector<std::string>& phrases,
+               std::size_t first, std::vector<PhraseEnd>& ends) {
+  const std::string& words = fragment.words;
+  const bool follows_hole = words.contains("|" + phrases[first]);
+  const bool fills_hole = ends[first] == PhraseEnd::AtHole && words.starts_with(phrases[first]);
+  if (first > 0 && !follows_hole && !fills_hole) return;
+  std::size_t at = 0;
+  for (std::size_t i = first; i < phrases.size(); ++i) {
+    at = words.find(phrases[i], at);
+    if (at == std::string::npos) return;
+    at += phrases[i].size() - 1;
+    const std::size_t bar = words.find(phrases[i] + "|");
+    if (bar == std::string::npos && i + 1 < phrases.size()) continue;
+    const bool is_last = bar != std::string::npos && bar + phrases[i].size() + 1 == words.size();
+    ends[i + 1] = std::max(ends[i + 1], is_last ? PhraseEnd::AtEnd : PhraseEnd::AtHole);
+  }
+}
+
+// Fragments join only where one of them has a hole. Otherwise any two words of the source would make a message.
+bool is_made_of_fragments(MessageKind kind, const std::vector<std::string>& phrases) {
+  std::vector ends(phrases.size() + 1, PhraseEnd::Impossible);
+  ends.front() = PhraseEnd::AtHole;
+  for (std::size_t first = 0; first < phrases.size(); ++first) {
+    if (ends[first] == PhraseEnd::Impossible) continue;
+    for (const PrintableMessage& one : messages_of(kind)) {
+      if (one.is_fragment) note_ends(one, phrases, first, ends);
+    }
+  }
+  return ends.back() != PhraseEnd::Impossible;
 }
 
 // How many of the typed words the message has, perhaps with a slip in them.
@@ -226,6 +262,19 @@ std::string without_values(std::string_view text) {
   return out;
 }
 
+std::vector<std::string_view> simulated_errors() {
+  // Members know the cluster's version from their start, a stopping member closes its connections without an answer,
+  // and a client that cancels a call does not wait for the member's word on it.
+  constexpr std::array kOnlyOnRealEtcd{Errc::NotCapable, Errc::Stopped, Errc::Canceled};
+  std::vector<std::string_view> out;
+  for (unsigned number = 0; number <= std::numeric_limits<std::uint8_t>::max(); ++number) {
+    const auto code = static_cast<Errc>(number);
+    if (!wire_text(code).empty() && !std::ranges::contains(kOnlyOnRealEtcd, code))
+      out.push_back(wire_text(code));
+  }
+  return out;
+}
+
 bool can_print(MessageKind kind, std::string_view pattern) {
   const std::vector<std::string> phrases = phrases_in(pattern);
   if (phrases.empty()) return message_words(pattern).size() > 1;
@@ -239,8 +288,7 @@ bool can_print(MessageKind kind, std::string_view pattern) {
       return has_phrase(message, phrase) || (quotes_errors && can_fill_a_hole(phrase));
     });
   };
-  return std::ranges::any_of(messages_of(kind), has_all) ||
-         std::ranges::all_of(phrases, [&](const auto& one) { return is_in_fragment(kind, one); });
+  return std::ranges::any_of(messages_of(kind), has_all) || is_made_of_fragments(kind, phrases);
 }
 
 std::string message_within(MessageKind kind, std::string_view line) {

@@ -28,6 +28,8 @@ class MessagePattern {
 
 enum class MessageKind : std::uint8_t { Log, Assertion, ClientError };
 
+// The errors of etcd's own table that a simulated client can get.
+std::vector<std::string_view> simulated_errors();
 // Whether a message of this kind can contain the text, given suitable numbers and IDs.
 bool can_print(MessageKind kind, std::string_view pattern);
 // The text with "..." in place of its numbers and IDs.

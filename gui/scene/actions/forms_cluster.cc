@@ -3,8 +3,10 @@
 #include <array>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
+#include "compat/release.h"
 #include "gui/scene/actions/forms_parts.h"
 #include "script/console/release_options.h"
 
@@ -15,14 +17,6 @@ constexpr std::int64_t kLargestCluster = 9;
 constexpr std::int64_t kLargestWorkload = 10'000;
 
 void cluster_fields(const FormContext& context, Form& form) {
-  FormField release{.name = "release",
-                    .label = "etcd release",
-                    .kind = FieldKind::One,
-                    .options = {{"", "Default, or newest with the selected bugs"}}};
-  for (const server::Version version : server::kVersions) {
-    const std::string name = server::word_of({.line = version});
-    release.options.push_back({name, name});
-  }
   FormField bugs{.name = "bugs", .label = "Bugs", .kind = FieldKind::Many};
   for (const server::BugRow* row : server::bugs_by_card()) {
     bugs.options.push_back(
@@ -33,7 +27,15 @@ void cluster_fields(const FormContext& context, Form& form) {
                   .label = "Members",
                   .kind = FieldKind::Number,
                   .value = std::to_string(size)},
-                 std::move(release),
+                 {.name = "release",
+                  .label = "etcd release",
+                  .placeholder = "3.5.16, or empty for the default",
+                  .hint = "As `etcd --version` prints it, from 3.4.0 on"},
+                 {.name = "known-bugs",
+                  .label = "With the bugs that this release had",
+                  .kind = FieldKind::Toggle,
+                  .value = "1",
+                  .hint = "Those that Orrery knows. The real release may have others"},
                  std::move(bugs),
                  {.name = "seed",
                   .label = "Seed",
@@ -51,17 +53,34 @@ void cluster_fields(const FormContext& context, Form& form) {
                   .value = "1"}};
 }
 
+// " --preset=v3.5.16" for a release with its bugs, and " --as=v3.5.16" for one without.
+std::string release_flags(FormReader& read, const std::string& bugs) {
+  const std::string typed(trimmed(read.raw("release")));
+  const auto named = typed.empty() ? server::NamedRelease() : server::find_release(typed);
+  if (!named || !named->notice.empty()) {
+    read.reject("release", named ? named->notice : named.error().detail);
+    return {};
+  }
+  const std::string word = typed.empty() ? "" : server::word_of(named->release);
+  const bool wants_bugs = !word.empty() && read.is_on("known-bugs");
+  const bool is_preset = wants_bugs && named->release.patch;
+  if (wants_bugs && !is_preset && bugs.empty()) {
+    read.reject("release", text("its bugs depend on the patch number, so enter that too, as in "
+                                "{}, or switch them off",
+                                server::release_of(named->release)));
+  }
+  const auto fits = script::binaries_of(is_preset ? "" : word, is_preset ? word : "", bugs, 1);
+  if (!fits) read.reject("bugs", fits.error().detail);
+  return optional_flag(is_preset ? "preset" : "as", word) + optional_flag("bug", bugs);
+}
+
 FormLines cluster_lines(FormReader& read) {
   const std::string size = read.number("size", 1, kLargestCluster);
-  const std::string release = read.one("release");
-  const std::string bugs = joined(read.many("bugs"), ",");
-  if (const auto fits = script::binaries_of(release, "", bugs, 1); !fits) {
-    read.reject("bugs", fits.error().detail);
-  }
+  const std::string release = release_flags(read, joined(read.many("bugs"), ","));
   const char* snapshots =
       read.is_on("snapshots") ? " --snapshot-count=2 --snapshot-catchup-entries=1" : "";
-  FormLines out{"cluster " + size + optional_flag("as", release) + optional_flag("bug", bugs) +
-                optional_flag("seed", read.number("seed", 0)) + snapshots + etcd_flags_text(read)};
+  FormLines out{"cluster " + size + release + optional_flag("seed", read.number("seed", 0)) +
+                snapshots + etcd_flags_text(read)};
   if (read.is_on("elect")) out.emplace_back("until leader != none within 10s");
   return out;
 }

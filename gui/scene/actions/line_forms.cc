@@ -150,7 +150,9 @@ FormValues values_of_command(const CommandForm& row, const Arguments& line) {
 
 FormValues values_of_cluster(const script::Cluster& cluster) {
   return {{"size", std::to_string(cluster.members)},
-          {"release", cluster.version},
+          {"release", cluster.preset.empty() ? cluster.version : cluster.preset},
+          // A release that the user then enters gets its bugs, as in a new cluster.
+          {"known-bugs", cluster.version.empty() ? "1" : ""},
           {"bugs", cluster.bugs},
           {"seed", cluster.seed == script::Cluster().seed ? "" : std::to_string(cluster.seed)},
           {"flags", std::string(trimmed(server::to_text(cluster.flags)))},

@@ -10,7 +10,6 @@
 #include "gui/scene/cluster/fault_lines.h"
 #include "gui/scene/queries/member_release.h"
 #include "narration/fault_summary.h"
-#include "narration/list_format.h"
 
 namespace orrery::scene {
 namespace {
@@ -261,7 +260,6 @@ Picture draw_cluster(const Scene& scene) {
                        "To start one, type: cluster 3");
     return canvas.finish({});
   }
-  const std::string version = "etcd " + narration::format_list(releases_in(scene.now));
   const std::vector<FaultLine> faults = fault_lines(scene);
   if (scene.view.opened.contains("faults") && faults.size() > 1) {
     draw_fault_list(canvas, scene, faults);
@@ -286,8 +284,9 @@ Picture draw_cluster(const Scene& scene) {
   if (!scene.now.config().program.empty()) return canvas.finish("your program");
   // If every member is down, no term is known.
   const bool names_term =
-      scene.is_at_rest && painter.newest_term() != 0 && releases_in(scene.now).size() == 1;
-  return canvas.finish(names_term ? text("term {}", painter.newest_term()) : version);
+      scene.is_at_rest && painter.newest_term() != 0 && is_default_etcd(scene.now);
+  return canvas.finish(names_term ? text("term {}", painter.newest_term())
+                                  : release_title(scene.now));
 }
 
 }  // namespace orrery::scene

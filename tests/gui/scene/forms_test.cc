@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "gui/scene/actions/line_forms.h"
+#include "gui/scene/queries/member_release.h"
 #include "script/console/interpreter.h"
 #include "script/console/syntax/parser.h"
 
@@ -117,6 +118,43 @@ TEST_F(Forms, ErrorsNameTheField) {
   EXPECT_TRUE(error("cluster", {{"release", "v3.7"}, {"bugs", "auth_ops_skip_ci_save"}})
                   .starts_with("Bugs: "));
   EXPECT_TRUE(error("nothing", {}).starts_with("there is no form"));
+}
+
+TEST_F(Forms, AReleaseComesWithItsBugsUnlessTheyAreSwitchedOff) {
+  const std::pair<FormValues, const char*> rows[] = {
+      {{}, "cluster 3"},
+      {{{"release", " 3.4.3 "}}, "cluster 3 --preset=v3.4.3"},
+      {{{"release", "v3.5.16"}, {"known-bugs", ""}}, "cluster 3 --as=v3.5.16"},
+      {{{"release", "3.5"}, {"known-bugs", ""}}, "cluster 3 --as=v3.5"},
+      {{{"release", "3.4.23"}, {"bugs", "auth_ops_skip_ci_save"}},
+       "cluster 3 --preset=v3.4.23 --bug=auth_ops_skip_ci_save"}};
+  for (const auto& [values, line] : rows) {
+    EXPECT_EQ(commands("cluster", values).value().front(), line);
+    EXPECT_EQ(form_of_line(line, world()).value_or(Form()).id, "cluster") << line;
+  }
+  EXPECT_EQ(form_commands(*form_of_line("cluster 3", world()), {{"release", "3.4.3"}}).value(),
+            CommandLines{"cluster 3 --preset=v3.4.3"});
+  for (const auto& [typed, advice] : {std::pair("3.4", "enter that too, as in 3.4.23"),
+                                      {"3.5.99", "the nearest known release is v3.5.37"},
+                                      {"3.3.15", "from 3.4 to 3.7"},
+                                      {"3.5.1 --program=true", "from 3.4 to 3.7"}}) {
+    const std::string refusal = error("cluster", {{"release", typed}});
+    EXPECT_TRUE(refusal.starts_with("etcd release: ") && refusal.contains(advice)) << refusal;
+  }
+}
+
+TEST_F(Forms, TheClustersTitleSaysWhichReleaseItIsAndWhetherItsBugsAreOn) {
+  for (const auto& [line, title] : {std::pair("cluster 3", "etcd v3.6"),
+                                    {"cluster 3 --as v3.4", "etcd v3.4, bugs off"},
+                                    {"cluster 3 --as v3.4.3", "etcd v3.4.3, bugs off"},
+                                    {"cluster 3 --as v3.4.3 --bug 11651", "etcd v3.4.3, 1 bug on"},
+                                    {"cluster 3 --preset v3.4.3", "etcd v3.4.3, bugs on"}}) {
+    run(line);
+    EXPECT_EQ(release_title(world()), title);
+  }
+  run("crash n1");
+  run("restart n1 --preset v3.4.9");
+  EXPECT_EQ(release_title(world()), "etcd v3.4.3 and v3.4.9, bugs on");
 }
 
 TEST_F(Forms, DefaultsFollowTheSelection) {
@@ -358,7 +396,7 @@ TEST_F(Forms, AWatchMissesTheDeleteOnlyWithTheLostDeleteBugOn) {
 // etcd #11651.
 TEST_F(Forms, ARestartedMembersRevisionLagsOnlyWithTheAuthRevisionBugOn) {
   for (const std::string bugs : {"auth_ops_skip_ci_save", ""}) {
-    submit("cluster", {{"release", "v3.4"}, {"bugs", bugs}});
+    submit("cluster", {{"release", "v3.4"}, {"known-bugs", ""}, {"bugs", bugs}});
     submit("auth");
     submit("crash", {{"member", "n3"}, {"restart", "1"}});
     submit("put", {{"member", "n1"}});

@@ -142,7 +142,7 @@ TEST_F(SentenceEvidence, Bug11651OpensOnBothStoresWithTheMissingKeys) {
 TEST_F(SentenceEvidence, Bug11689ShowsEachMembersReleaseAndTheSurvivingKey) {
   open_at_harm("A3-mixed-versions");
   const scene::Picture cluster = draw_panel(on_, "cluster", {250, 220});
-  EXPECT_EQ(cluster.subtitle, "etcd v3.2 and v3.3");
+  EXPECT_EQ(cluster.subtitle, "etcd v3.2 and v3.3, 5 bugs on");
   EXPECT_THAT(cluster.text_twin(), ContainsRegex("n2 runs etcd v3.2.*n3 runs etcd v3.3"));
   EXPECT_THAT(draw_panel(on_, "revisions", {580, 300}).text_twin(),
               ContainsRegex("/k on n3 = v at revision 2; it survives"));

@@ -4,6 +4,7 @@
 
 #include "base/strings/plural.h"
 #include "base/text.h"
+#include "script/console/release_options.h"
 #include "script/console/syntax/parser.h"
 #include "script/faults/step_events.h"
 #include "script/requests/recorded_requests.h"
@@ -107,6 +108,13 @@ LineResult waiting_fault_result(const UserLine& line, const WitnessedRun& run) {
               text("{} when {}", what, describe(*script::parse_event(arguments.text("EVENT"))))};
 }
 
+// A user who stages a bug of their release would otherwise see nothing, and not learn why.
+LineResult cluster_result(const sim::WorldConfig& config) {
+  LineResult out{.text = script::bugs_off_notice(config)};
+  std::erase(out.text, '`');
+  return out;
+}
+
 LineResult invariant_result(const UserLine& line, const WitnessedRun& run) {
   if (script::arguments_of(command_of(line)->body, "always") == nullptr) return {};
   const std::string name = name_in(line);
@@ -129,6 +137,7 @@ const script::FiredFault* fault_of(const UserLine& line,
 
 LineResult result_of(const UserLine& line, const WitnessedRun& run) {
   if (!line.error.empty()) return {.text = line.error, .is_bad = true};
+  if (line.kind == UserLine::Kind::Cluster) return cluster_result(run.world.config());
   if (line.kind == UserLine::Kind::Check) return {.text = "holds"};
   if (line.kind == UserLine::Kind::Invariant) return invariant_result(line, run);
   if (line.is_aside()) return {.text = line.remark, .content = digest_of(line.remark)};

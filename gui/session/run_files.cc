@@ -97,13 +97,6 @@ void RunFiles::begin_again() {
   if (!host_.is_busy()) host_.switcher().begin(new_cluster_document());
 }
 
-void RunFiles::open_beside(sim::Timeline timeline, std::string name) {
-  if (host_.is_busy()) return;
-  auto run = std::make_unique<course::FileSession>();
-  run->interpreter().adopt(std::move(timeline));
-  host_.switcher().begin({.origin = {.name = std::move(name)}, .run = std::move(run)});
-}
-
 void RunFiles::open_example(sim::Timeline timeline, const std::string& name) {
   if (host_.is_busy()) return;
   auto run = std::make_unique<course::FileSession>();

@@ -31,8 +31,6 @@ class RunFiles {
   void play_to_harm();
   // Opens an autosaved run, as edited and without a file.
   Result<void> recover(const std::string& file);
-  // Opens a run that exists nowhere else, such as a shrunk one.
-  void open_beside(sim::Timeline timeline, std::string name);
   // Opens a run that can be made again, such as a figure's. It is no unsaved work, and replaces its unedited copy.
   void open_example(sim::Timeline timeline, const std::string& name);
   // Opens a prepared run, so that a picture of it can be drawn.

@@ -6,8 +6,10 @@
 #include "base/strings/split.h"
 #include "gui/session/batch_crash.h"
 #include "gui/session/controller.h"
+#include "gui/session/violation_actions.h"
 #include "script/scenario/pasted_lines.h"
 #include "search/outcomes/goal.h"
+#include "why/question/link.h"
 
 namespace orrery::gui {
 namespace {
@@ -87,6 +89,14 @@ void ScenarioPanels::prepare_for_form() {
     host_.scrub(host_.branch().length());
 }
 
+void ScenarioPanels::shrink() {
+  const Result<void> opened = open_shrunk_run(host_);
+  if (opened) return;
+  host_.document().shows_scenario = true;
+  if (catch_up(SIZE_MAX)) lines_.model().notice = explain::as_sentence(opened.error().detail);
+  changed();
+}
+
 void ScenarioPanels::enter_run() {
   looked_at_.reset();
   lines_.reset();
@@ -162,6 +172,7 @@ void ScenarioPanels::apply(std::string_view action) {
   if (parsed.verb == "crash") return crash_in_compaction(host_, parsed);
   if (!is_offered()) return;
   if (parsed.verb == "prompt") return prepare_for(parsed.text);
+  if (parsed.verb == "shrink") return shrink();
   if (action == kOpenFormAction) return prepare_for_form();
   const CursorPosition before = host_.stand();
   if (action == kFindOutcomeAction) {

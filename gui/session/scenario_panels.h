@@ -52,6 +52,7 @@ inline constexpr std::array kLineCommands{
     LineCommand{"Move the line up", "Ctrl+Shift+Up", "scenario up"},
     LineCommand{"Move the line down", "Ctrl+Shift+Down", "scenario down"},
     LineCommand{"Delete the line", "Ctrl+F2", "scenario delete"},
+    LineCommand{"Shrink the scenario", "", "scenario shrink"},
     LineCommand{"Copy the scenario as a script", "", "scenario copy"},
 };
 
@@ -104,6 +105,7 @@ class ScenarioPanels {
   void changed();
   void prepare_for(std::string_view typed);
   void prepare_for_form();
+  void shrink();
 
   Controller& host_;
   ScenarioLinesPanel lines_;

@@ -30,7 +30,7 @@ orrery_test(window
   USES gui LINKS Qt6::Test)
 # A newcomer's first tasks, on a laptop's screen.
 orrery_test(journeys SOURCES journeys/debugging_test.cc journeys/learning_test.cc journeys/own_scenario_test.cc journeys/presenting_test.cc
-  journeys/sharing_test.cc
+  journeys/own_release_test.cc journeys/sharing_test.cc
   USES gui LINKS Qt6::Test)
 # Anything anywhere; by itself, since it lets no socket out of the program.
 if(ORRERY_ADD_ONS)

@@ -759,15 +759,13 @@ TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep)
       << banner->witness().toStdString();
   ASSERT_TRUE(is_seen(banner)) << "the shrunk run violates it too";
   ASSERT_TRUE(banner->save(shorter)) << banner->witness().toStdString();
+  const std::size_t shrunk_steps = driver.session().position();
   ASSERT_TRUE(driver.session().switcher().switch_run(original));
   WindowDriver::settle();
+  EXPECT_LT(shrunk_steps, driver.session().position());
   Session again;
-  ASSERT_TRUE(again.open(shorter));
-  while (again.lab_player().continue_lab()) {
-  }
-  EXPECT_TRUE(again.lab().is_over() && again.error_message().isEmpty())
-      << "it breaks the promise again: " << again.error_message().toStdString();
-  EXPECT_LT(again.position(), driver.session().position());
+  EXPECT_TRUE(again.execute(u"include "_s + shorter)) << again.error_message().toStdString();
+  EXPECT_TRUE(again.execute(u"expect violations(\"WatchResumable\") > 0"_s));
 
   const std::size_t end = driver.session().position();
   driver.click(banner->to_moment());

@@ -141,7 +141,7 @@ async function shrinkViolation() {
   await page.click('#save-violation');
   assert.match(await downloaded('violation.crank'), /^cluster /m);
   await page.click('#shrink');
-  await page.until('document.getElementById("name").textContent.startsWith("shrunk")');
+  await page.until('document.getElementById("name").textContent.startsWith("Shrunk")');
   await page.settle();
   assert(await steps() < whole, `${await steps()} steps are fewer than ${whole}`);
   assert.match(await page.text('#invariants'), /violated/);

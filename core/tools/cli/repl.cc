@@ -125,10 +125,18 @@ script::Outcome redirected(script::Outcome outcome, const script::ShellCommand& 
   return outcome;
 }
 
-bool goes_on_trying(ProgressLine& line) {
-  if (line.is_due())
-    line.show(text("Trying faults, {:.0f} s so far. Ctrl-C stops.", line.seconds()));
-  return goes_on();
+// What a command that takes many runs is doing, or nothing for any other.
+std::string_view long_work_of(const script::CommandBody& body) {
+  if (script::arguments_of(body, "outcomes") != nullptr) return "Trying faults";
+  const script::Arguments* scenario = script::arguments_of(body, "scenario");
+  return scenario != nullptr && scenario->has("shrink") ? "Shrinking" : "";
+}
+
+void show_progress(ProgressLine& line, std::string_view work, std::uint64_t done,
+                   std::uint64_t all) {
+  if (work.empty() || !line.is_due()) return;
+  const std::string share = all == 0 ? "" : text(" {} % done,", done * 100 / all);
+  line.show(text("{},{} {:.0f} s so far. Ctrl-C stops.", work, share, line.seconds()));
 }
 
 std::string history_file() {
@@ -449,18 +457,15 @@ void Repl::print_executed(const script::Command& command) {
 }
 
 script::Outcome Repl::execute(const script::Command& command) {
+  ProgressLine line;
+  const std::string_view work = long_work_of(command.body);
   // Ctrl-C stops a typed `save` or `load`. A closed terminal does not, since that would lose the run.
-  session_.set_progress_callback({.go_on = [](std::uint64_t, std::uint64_t) {
+  session_.set_progress_callback({.go_on = [&](std::uint64_t done, std::uint64_t all) {
+    show_progress(line, work, done, all);
     return !platform::Interrupt::came() || platform::DeferredHangup::came();
   }});
-  std::optional<ProgressLine> progress;
-  if (script::arguments_of(command.body, "outcomes") != nullptr) {
-    session_.interpreter().set_look_up(
-        [&line = progress.emplace()] { return goes_on_trying(line); });
-  }
   script::Outcome outcome = session_.execute(command, script::to_text(command.body),
                                              course::raft_grader::check_requirement);
-  if (progress) session_.interpreter().set_look_up(goes_on);
   session_.set_progress_callback({});
   return outcome;
 }

@@ -34,6 +34,7 @@
 #include "script/scenario/scenario_command.h"
 #include "script/scenario/script_lines.h"
 #include "search/fuzz/rule_search.h"
+#include "search/fuzz/scenario_shrink.h"
 #include "search/outcomes/outcomes_command.h"
 #include "session/add_ons.h"
 #include "session/run_to_script.h"
@@ -170,7 +171,8 @@ Result<void> convert_if_needed(FileSession& session, const script::PlainCommand&
 }
 
 // requires: the outcome's demand is an AskScenario
-Result<void> answer_about(FileSession& session, script::Outcome& outcome, bool is_from_file) {
+Result<void> answer_about(FileSession& session, const ProgressCallback& listener,
+                          script::Outcome& outcome, bool is_from_file) {
   const auto command = get<script::AskScenario>(std::exchange(outcome.demand, {})).command;
   if (command.row->name == "why") return run_why_report(session, command.arguments, outcome);
   if (auto done = is_from_file ? convert_if_needed(session, command, outcome) : Result<void>();
@@ -178,9 +180,16 @@ Result<void> answer_about(FileSession& session, script::Outcome& outcome, bool i
     return done;
   scenario::EditableScenario& lines = session.scenario();
   script::Interpreter& run = session.interpreter();
-  if (command.row->name != "outcomes")
-    return scenario::run_scenario_command(lines, run, command.arguments, outcome);
-  auto done = outcomes::run_outcomes_command(lines, run, command.arguments, outcome);
+  // The interpreter's own callback can stop a search, but takes no numbers.
+  const ProgressCallback progress{[&](std::uint64_t done, std::uint64_t all) {
+    return listener.lasts(done, all) && run.progress_callback().lasts(done, all);
+  }};
+  if (command.row->name != "outcomes") {
+    return command.arguments.has("shrink")
+               ? fuzz::run_shrink_command(lines, run, command.arguments, progress, outcome)
+               : scenario::run_scenario_command(lines, run, command.arguments, outcome);
+  }
+  auto done = outcomes::run_outcomes_command(lines, run, command.arguments, progress, outcome);
   if (done && scenario::has_recorded_requests(lines.lines()))
     outcome.add(script::Piece::Kind::Note, text("{}\n", scenario::kProgramMayDiffer));
   return done;
@@ -347,7 +356,7 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   const std::vector<script::Piece> own = outcome.pieces;
   const bool is_from_file = viewed_timeline_ != 0 && viewed_timeline_ == interpreter_.timelines();
   const auto done = holds_alternative<script::AskScenario>(outcome.demand)
-                        ? answer_about(*this, outcome, is_from_file)
+                        ? answer_about(*this, progress_callback_, outcome, is_from_file)
                         : do_demand(outcome, command.place);
   if (!done) {
     outcome.error =

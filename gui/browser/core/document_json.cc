@@ -11,7 +11,7 @@
 #include "gui/session/example_cluster.h"
 #include "gui/session/figure/story.h"
 #include "gui/session/scenario_panels.h"
-#include "gui/session/violation_script.h"
+#include "gui/session/violation_actions.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::browser {
@@ -47,22 +47,13 @@ Json shared_document(PageSession& session, const Json& question) {
 }
 
 Json script_document(PageSession& session, const Json& question) {
-  const auto violation = question.value("violation", std::size_t{0});
-  if (violation == 0) {
-    const std::string file = "saved-script.crank";
-    return text_or_error(
-        platform::OutputFile::derived(file)
-            .and_then([&](const auto& output) { return session.files().write_script(output); })
-            .transform([&] { return page_files()[file]; }));
-  }
-  Result<std::string> made;
-  session.work("Writing the script.", [&](const ProgressCallback& progress) {
-    const std::size_t until = std::min(violation, session.branch().length());
-    made =
-        gui::violation_script(session.timeline(), until, question.value("shrink", false), progress)
-            .transform([](const auto& script) { return script.text; });
-  });
-  return text_or_error(made);
+  const std::string file = "saved-script.crank";
+  const auto write = [&](const platform::OutputFile& output) {
+    return question.value("violation", false) ? gui::write_violation_script(session, output)
+                                              : session.files().write_script(output);
+  };
+  return text_or_error(platform::OutputFile::derived(file).and_then(write).transform(
+      [&] { return page_files()[file]; }));
 }
 
 Json run_summaries(PageSession& session, const Json& /*question*/) {
@@ -136,6 +127,7 @@ Result<void> change_runs(PageSession& session, const Json& question) {
   if (operation == "recover") return session.files().recover(path);
   if (operation == "open") return load_beside(session, path);
   if (operation == "bug") return open_bug(session, path);
+  if (operation == "shrink") return gui::open_shrunk_run(session);
   if (operation == "story") {
     return gui::open_story(path).and_then([&](const gui::Figure& story) {
       return gui::debug_story(session, story, question.value("name", path));
@@ -148,7 +140,7 @@ Result<void> change_runs(PageSession& session, const Json& question) {
     session.files().begin_again();
   } else if (operation != "switch" && operation != "close") {
     return fail(Errc::InvalidArgument,
-                "`do` must be explore, new, open, bug, story, recover, switch or close");
+                "`do` must be explore, new, open, bug, story, shrink, recover, switch or close");
   } else if (!(operation == "switch" ? session.switcher().switch_run(id)
                                      : session.switcher().close_run(id, gui::Unsaved::Discard))) {
     return fail(Errc::NotFound, text("no open run has the id {}", id));

@@ -121,16 +121,14 @@ class Documents {
     return this.run.act('stand');
   }
 
-  /** @param {number} [violation] Saves only the steps up to this violation. */
-  async saveScript(violation) {
+  /** @param {boolean} [violation] Ends the script by expecting the run's violations. */
+  async saveScript(violation = false) {
     const answer = await this.run.wait(this.run.core.ask('script', { violation }));
-    if (answer?.text) Files.save(`${violation === undefined ? Documents.stem(this.current.name) : 'violation'}.crank`, answer.text);
+    if (answer?.text) Files.save(`${violation ? 'violation' : Documents.stem(this.current.name)}.crank`, answer.text);
   }
 
-  /** @param {number} violation */
-  async shrink(violation) {
-    const answer = await this.run.wait(this.run.core.ask('script', { violation, shrink: true }));
-    if (answer?.text) await this.page.load(new File([answer.text], 'shrunk.crank'));
+  shrink() {
+    return this.change({ do: 'shrink', id: this.current.id });
   }
 
   close() {

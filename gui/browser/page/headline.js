@@ -21,8 +21,8 @@ class Headline {
     at('source-link').onclick = () => this.showSource();
     at('invariants').onclick = () => host.reveal('checks');
     at('to-violation').onclick = () => run.goToViolation(this.since);
-    at('shrink').onclick = () => documents.shrink(this.since);
-    at('save-violation').onclick = () => documents.saveScript(this.since);
+    at('shrink').onclick = () => documents.shrink();
+    at('save-violation').onclick = () => documents.saveScript(true);
   }
 
   async show() {

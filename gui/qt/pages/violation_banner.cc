@@ -7,7 +7,7 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/program_lights.h"
 #include "gui/session/explainer.h"
-#include "gui/session/violation_script.h"
+#include "gui/session/violation_actions.h"
 
 namespace orrery::gui {
 
@@ -31,7 +31,7 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
   add_all(texts, {promise_, witness_});
   row->addLayout(texts, 1);
   add_all(row, {to_moment_, shorter_, save_, rerun_});
-  shorter_->setToolTip(phrase("Open a shorter run with the same violation beside this one"));
+  shorter_->setToolTip(phrase("Open the fewest lines that still do this harm, beside this run"));
   connect(to_moment_, &QAbstractButton::clicked, this,
           [this] { session_->go_to_violation(since_); });
   connect(shorter_, &QAbstractButton::clicked, this, &ViolationBanner::shrink);
@@ -89,13 +89,8 @@ void ViolationBanner::show_status(const CheckStatus& status) {
 
 void ViolationBanner::shrink() {
   if (session_->is_busy()) return;
-  Result<sim::Timeline> run = fail(Errc::Budget, "shrinking was canceled");
-  session_->work(phrase("Shrinking the run."), [&](const ProgressCallback& progress_callback) {
-    run = shrunk_run(session_->timeline(), since_, progress_callback);
-  });
-  if (!run) return witness_->setText(q(run.error().detail));
-  session_->files().open_beside(*std::move(run),
-                                "Shrunk " + session_->switcher().current_run().name);
+  if (const Result<void> opened = open_shrunk_run(*session_); !opened)
+    witness_->setText(q(opened.error().detail));
 }
 
 void ViolationBanner::ask_for_file() {
@@ -106,16 +101,13 @@ void ViolationBanner::ask_for_file() {
 
 bool ViolationBanner::save(const QString& file) {
   if (session_->is_busy()) return false;
-  Result<ViolationScript> script = fail(Errc::Budget, "saving the script was canceled");
-  session_->work(phrase("Saving the steps that violate the invariant."),
-                 [&](const ProgressCallback& progress_callback) {
-                   script =
-                       violation_script(session_->timeline(), since_, false, progress_callback);
-                 });
-  const Result<void> written = script ? write_chosen(file, script->text) : fail(script.error());
-  witness_->setText(written ? phrase("The %1 steps that violate the invariant were saved in %2.")
-                                  .arg(q(script->steps), file)
-                            : q(written.error().detail));
+  const Result<void> written =
+      chosen_output(file).and_then([&](const platform::OutputFile& output) {
+        return write_violation_script(*session_, output);
+      });
+  witness_->setText(written
+                        ? phrase("A script that expects the violation was saved in %1.").arg(file)
+                        : q(written.error().detail));
   return written.has_value();
 }
 

@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "exporter/formats.h"
-#include "gui/session/violation_script.h"
+#include "search/fuzz/scenario_shrink.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {
@@ -76,18 +76,23 @@ TEST(LongWork, ShrinkingAViolationReportsProgressAndReturnsAPartialResultIfCance
         "run 5ms", "crash n1", "restart n1", "until violations > 0 within 5s"}) {
     ASSERT_TRUE(session.execute(QString::fromLatin1(line))) << line;
   }
+  scenario::EditableScenario& lines = session.Controller::session().scenario();
+  ASSERT_TRUE(lines.follow(session.interpreter()));
+  const auto shrunk = [&](Waiter& waiter) {
+    return fuzz::shrink_scenario(lines, session.interpreter(), session.position(),
+                                 waiter.progress_callback());
+  };
   Waiter waiter;
-  const auto script =
-      violation_script(session.timeline(), session.position(), true, waiter.progress_callback());
-  ASSERT_TRUE(script) << script.error().detail;
-  EXPECT_GT(waiter.callback_count, 1'000U);
+  const auto whole = shrunk(waiter);
+  ASSERT_TRUE(whole) << whole.error().detail;
+  EXPECT_GT(waiter.callback_count, 100U);
+  EXPECT_LE(waiter.longest, 1'000U);
 
   // Who goes early gets what was found until then.
-  Waiter hasty{.until = session.position() * 2 + 500};
-  const auto some =
-      violation_script(session.timeline(), session.position(), true, hasty.progress_callback());
+  Waiter hasty{.until = waiter.callback_count / 2};
+  const auto some = shrunk(hasty);
   ASSERT_TRUE(some) << some.error().detail;
-  EXPECT_LE(some->steps, session.position());
+  EXPECT_LE(some->lines.size(), lines.lines().size());
   EXPECT_LT(hasty.callback_count, waiter.callback_count);
 }
 

@@ -43,7 +43,8 @@ TEST(OpenRuns, AnEditedRunIsClosedOnlyWhenTheCallerConfirms) {
   HeadlessController on;
   on.type("step 3");
   const RunId first = on.switcher().current_run().id;
-  on.files().open_beside(on.timeline(), "Shrunk");
+  on.switcher().begin(
+      {.origin = {.name = "Shrunk"}, .run = std::make_unique<course::FileSession>(on.session())});
   const RunId second = on.switcher().current_run().id;
   EXPECT_THAT(on.run_names(), ElementsAre("My cluster*", "Shrunk*"));
   EXPECT_FALSE(on.switcher().close_run(first));

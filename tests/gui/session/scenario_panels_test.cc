@@ -63,6 +63,24 @@ class ScenarioPanelsTest : public ::testing::Test {
   HeadlessController on;
 };
 
+TEST_F(ScenarioPanelsTest, TheFirstLineSaysThatItsReleasesBugsAreOff) {
+  on.type("cluster 3 --as v3.4|put a 1|scenario edit 1 cluster 3 --as=v3.4.3");
+  EXPECT_THAT(rows()[0].result, HasSubstr("known bugs of v3.4.3 are switched off"));
+  on.type("scenario edit 1 cluster 3 --preset=v3.4.3");
+  EXPECT_EQ(rows()[0].result, "");
+}
+
+TEST_F(ScenarioPanelsTest, ShrinkOpensTheLinesOfABadResultBesideTheRun) {
+  on.type("cluster 3|put a 1|put a 2");
+  apply("scenario shrink");
+  EXPECT_THAT(panels().lines_model().notice, HasSubstr("nothing to shrink"));
+
+  on.type("compact 3|put b 1|get a --rev=2");
+  apply("scenario shrink");
+  EXPECT_THAT(texts(), ElementsAre("cluster 1", "put a 2", "compaction 2", "get a --rev=1"));
+  EXPECT_EQ(on.switcher().open_runs().size(), 2U);
+}
+
 TEST_F(ScenarioPanelsTest, LocksWithTheDefaultTtlGetTwoHoldersAndWhyIsAboutBoth) {
   find_two_holders();
   ASSERT_THAT(rows()[1].result, HasSubstr("at the same time"));

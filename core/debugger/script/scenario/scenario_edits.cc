@@ -308,7 +308,7 @@ Result<std::string> EditableScenario::redo(script::Interpreter& run,
 
 Result<bool> EditableScenario::open(script::Interpreter& run, UserLines lines,
                                     const ProgressCallback& progress, std::size_t max_steps) {
-  const auto config = config_of(cluster_in(lines).text, server::kServerModel);
+  const auto config = config_of(cluster_in(lines).text, run.timeline().config().settings.model());
   if (!config) return fail(config.error());
   LinePlayer player(*config, LinePlayer::Use::Shown);
   std::size_t played = 0;

@@ -1,5 +1,6 @@
 // Implements delta debugging: removing ever smaller groups of adjacent elements from a failing input while it still
-// fails. The fuzzer applies it to script lines (shrink.h), and the grader of the Raft labs to single actions.
+// fails. It is applied to the fuzzer's lines (shrink.h), to the user's (scenario_shrink.h), and by the grader of the
+// Raft labs to single actions.
 //   from: Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (ddmin)
 #pragma once
 

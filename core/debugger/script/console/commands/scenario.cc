@@ -1,5 +1,5 @@
 // Defines the commands about the run's own lines. The session carries them out, because it keeps the lines
-// (script/scenario and search/outcomes).
+// (script/scenario and search).
 #include <array>
 
 #include "script/console/commands/command_groups.h"
@@ -43,10 +43,11 @@ constexpr std::array kScenarioCommands{
         .traits = {Trait::Searches, Trait::Branches},
         .usage =
             "[edit LINE TEXT | insert LINE TEXT | move LINE LINE | delete LINE | undo | redo | "
-            "replay | convert]",
+            "replay | convert | shrink [LINE]]",
         .help = "lists the lines of this run with their results, or changes one and plays "
                 "the later lines again. After an action in the past, `replay` adds the "
-                "lines that came later. `convert` starts a new run from the calls of real clients",
+                "lines that came later. `convert` starts a new run from the calls of real clients. "
+                "`shrink` leaves only the lines that a violation or the bad result of LINE needs",
         .example = "scenario insert 3 crash leader for 2s",
         .act = ask_scenario},
     CommandRow{.name = "outcomes",

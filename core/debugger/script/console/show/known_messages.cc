@@ -101,7 +101,9 @@ PrintableMessage printable_message(std::string_view format, bool is_fragment) {
 using PrintableMessages = std::vector<PrintableMessage>;
 
 // Adds the string literals that have several words. With a `call`, only those among its arguments count.
-void add_literals(std::string_view source, std::string_view call, PrintableMessages& out) {
+// `suffix` is the format that the call appends to them.
+void add_literals(std::string_view source, std::string_view call, PrintableMessages& out,
+                  const std::string& suffix = {}) {
   const code_outline::CppTokens tokens(source);
   std::size_t wanted_until = call.empty() ? tokens.size() : 0;
   std::string literal;
@@ -114,7 +116,7 @@ void add_literals(std::string_view source, std::string_view call, PrintableMessa
       literal += tokens[at].substr(1, tokens[at].size() - 2);
       continue;
     }
-    if (literal.contains(' ')) out.push_back(printable_message(literal, true));
+    if (literal.contains(' ')) out.push_back(printable_message(literal + suffix, true));
     literal.clear();
   }
 }
@@ -132,11 +134,8 @@ PrintableMessages log_messages() {
     const bool is_storage =
         std::ranges::any_of(std::array{"/wal/", "/backend/", "/mvcc/", "/disk/"},
                             [&](const char* one) { return file.path.contains(one); });
-    if (is_storage || mentions(file, "panic(")) {
-      add_literals(file.text, "", out);
-    } else if (mentions(file, "must(")) {
-      add_literals(file.text, "must", out);
-    }
+    if (is_storage || mentions(file, "panic(")) add_literals(file.text, "", out);
+    if (mentions(file, "must(")) add_literals(file.text, "must", out, ": {}");
   }
   return out;
 }

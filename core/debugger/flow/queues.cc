@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/big_endian.h"
+#include "debugger/flow/backlogs.h"
 #include "debugger/flow/goroutines.h"
 #include "sim/world_lookups.h"
 
@@ -28,12 +29,6 @@ bool is_parked(const server::HandlerLane& handler) {
   using enum server::CallPhase;
   return phase_of(handler) == WaitApply || phase_of(handler) == WaitPeer ||
          (phase_of(handler) == WaitRead && !handler.woken);
-}
-
-std::string_view response_name(const rpc::WatchResponse& response) {
-  if (response.canceled) return "the watch's cancellation";
-  if (response.created) return "the watch's confirmation";
-  return response.events.empty() ? "a progress notification" : "the events";
 }
 
 std::string_view payload_name(const server::Payload& payload) {
@@ -81,9 +76,6 @@ class MemberQueues {
     if (runs(LaneKind::Raft) || runs(LaneKind::Apply)) read_apply_jobs();
     if (scope_.lane && scope_.lane->kind != LaneKind::Handler && is_at_work(memory_, *scope_.lane))
       add(Queue::InHand, static_cast<std::uint64_t>(scope_.lane->kind), 0, cargo_in_hand());
-    if (const server::StreamLane* stream = memory_.streams.find(scope_.stream))
-      read_stream(*stream);
-    if (runs(LaneKind::Transport)) read_connection(static_cast<std::uint32_t>(scope_.lane->no), 0);
     for (const watch::WatcherKey& key : scope_.watchers) read_watcher(key);
   }
 
@@ -227,64 +219,11 @@ class MemberQueues {
     return out;
   }
 
-  void add_response(Queue queue, const ClientStream& stream, const rpc::WatchResponse& response) {
-    const Cargo cargo = watcher_cargo(stream, response.watch_id);
-    const std::int64_t revision =
-        response.events.empty() ? 0 : response.events.front().kv.mod_revision;
-    add(queue, combine(cargo.scope, cargo.last), static_cast<std::uint64_t>(revision), {cargo})
-        .name = response_name(response);
-  }
-
-  void read_stream(const server::StreamLane& lane) {
-    const ClientStream stream{lane.client.no, lane.client_stream};
-    for (const rpc::WatchRequest& request : lane.inbox) {
-      const Cargo cargo = watch_request_cargo(stream, request);
-      add(Queue::WatchRequests, cargo.scope, cargo.last, {cargo});
-    }
-    for (const rpc::WatchResponse& one : lane.stream.control.queue())
-      add_response(Queue::ControlChannel, stream, one);
-    for (const rpc::WatchResponse& one : lane.stream.outbox)
-      add_response(Queue::Responses, stream, one);
-    if (lane.stream.unsent) add_response(Queue::ControlChannel, stream, *lane.stream.unsent);
-    for (const auto& [id, responses] : lane.stream.pending) {
-      for (const rpc::WatchResponse& one : responses) add_response(Queue::Responses, stream, one);
-    }
-    read_connection(stream.client, stream.no);
-    const watch::WatchStream* own = memory_.watches.streams().find(lane.stream.id);
-    if (own == nullptr) return;
-    for (const watch::WatchBatch& batch : own->events.queue()) {
-      const Cargo cargo = watcher_cargo(stream, batch.watch_id);
-      add(Queue::EventChannel, combine(cargo.scope, cargo.last),
-          static_cast<std::uint64_t>(batch.revision), {cargo})
-          .name = batch.events->empty() ? "a notice" : "the events";
-    }
-    if (!runs(LaneKind::StreamRecv)) return;
-    for (const auto& [who, watcher] : memory_.watches.watchers().on_stream(lane.stream.id))
-      read_watcher(who);
-  }
-
-  // Stream 0 means all.
-  void read_connection(std::uint32_t client, std::uint64_t stream) {
-    const server::Http2Connection* connection = memory_.connections.find(client);
-    if (connection == nullptr) return;
-    const auto& streams = connection->streams();
-    for (auto it = streams.lower_bound(stream);
-         it != streams.end() && (stream == 0 || it->first == stream); ++it) {
-      for (const server::OutMessage& one : it->second.queue)
-        add_response(Queue::Connection, {client, it->first}, one.response);
-    }
-  }
-
   void read_watcher(const watch::WatcherKey& key) {
-    using enum watch::Place;
     const watch::Watcher* watcher = memory_.watches.find(key);
     const server::StreamLane* lane = memory_.streams.find(key.stream.value());
-    if (watcher == nullptr || lane == nullptr || watcher->place == Synced ||
-        watcher->place == Compacted)
-      return;
-    const Cargo cargo = watcher_cargo({lane->client.no, lane->client_stream}, key.id);
-    add(watcher->place == Unsynced ? Queue::Unsynced : Queue::Victims, cargo.scope, cargo.first,
-        {cargo});
+    if (watcher != nullptr && lane != nullptr)
+      add_watcher_item(scope_.at, {lane->client.no, lane->client_stream}, key.id, *watcher, out_);
   }
 
   const sim::World& world_;              // not state: lives for one call
@@ -297,21 +236,6 @@ void read_client(const client::Client& client, const QueueScope& scope,
                  std::vector<WorkItem>& out) {
   for (const std::uint64_t no : scope.calls) {
     if (client.open_calls().contains(no)) add_open_call(client, no, out);
-  }
-  if (!scope.has_watches) return;
-  for (const auto& [no, watch] : client.watches()) {
-    if (watch.state != client::Watch::State::Opening &&
-        watch.state != client::Watch::State::Resuming)
-      continue;
-    const Cargo creation =
-        watch_request_cargo({scope.at.no, watch.stream}, rpc::WatchRequest(watch.request));
-    out.push_back({Queue::OpenWatches,
-                   scope.at,
-                   watch.stream,
-                   no,
-                   no,
-                   {{Cargo::Kind::Watch, scope.at.no, no}, creation},
-                   "watch"});
   }
 }
 
@@ -381,7 +305,6 @@ CallsBefore::CallsBefore(const sim::World& world, const server::Address& at) {
 
 void CallsBefore::add_changed(const sim::World& after, QueueScope& scope,
                               std::vector<WorkItem>& before) const {
-  const std::size_t known = before.size();
   if (const server::VolatileState* memory = memory_at(after, scope.at)) {
     difference(handlers_, memory->handlers,
                [&](std::uint64_t no, const server::HandlerLane* was, const server::HandlerLane*) {
@@ -397,10 +320,9 @@ void CallsBefore::add_changed(const sim::World& after, QueueScope& scope,
       if (was != nullptr) add_open_call(*client, no, before);
     });
   }
-  if (before.size() > known) std::ranges::stable_sort(before, {}, order_of);
 }
 
-std::vector<WorkItem> items_in(const sim::World& world, const QueueScope& scope) {
+std::vector<WorkItem> items_outside_backlogs(const sim::World& world, const QueueScope& scope) {
   std::vector<WorkItem> out;
   if (memory_at(world, scope.at) != nullptr) {
     MemberQueues(world, scope, out).read();
@@ -408,7 +330,18 @@ std::vector<WorkItem> items_in(const sim::World& world, const QueueScope& scope)
     if (const client::Client* client = sim::find_client(world, scope.at.no))
       read_client(*client, scope, out);
   }
-  std::ranges::stable_sort(out, {}, order_of);
+  return out;
+}
+
+void sort_items(std::vector<WorkItem>& items) {
+  if (!std::ranges::is_sorted(items, {}, order_of)) std::ranges::stable_sort(items, {}, order_of);
+}
+
+std::vector<WorkItem> items_in(const sim::World& world, const QueueScope& scope) {
+  std::vector<WorkItem> out = items_outside_backlogs(world, scope);
+  std::vector<WorkItem> none;
+  Backlogs().add_changes(Backlogs(world, scope), none, out);
+  sort_items(out);
   return out;
 }
 

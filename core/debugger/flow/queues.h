@@ -2,7 +2,8 @@
 // that one step puts and another takes. Items are derived from the state, so the member has no code for them and no
 // digest has them.
 //
-// To make the debugger follow a new queue, add it to Queue, read it in queues.cc, and name it in flow_text.cc.
+// To make the debugger follow a new queue, add it to Queue, read it in queues.cc or backlogs.cc, and name it in
+// flow_text.cc.
 #pragma once
 
 #include <cstdint>
@@ -92,6 +93,9 @@ class CallsBefore {
 QueueScope scope_of(const sim::World& before, const sim::Action& action);
 // All but packets, sorted. It may be called between two lines of a step.
 std::vector<WorkItem> items_in(const sim::World& world, const QueueScope& scope);
+// The same without those of Backlogs, and in any order.
+std::vector<WorkItem> items_outside_backlogs(const sim::World& world, const QueueScope& scope);
+void sort_items(std::vector<WorkItem>& items);
 // The items of `all`, or the parts of their ranges, that `others` lacks. requires: both are sorted
 std::vector<WorkItem> without(const std::vector<WorkItem>& all,
                               const std::vector<WorkItem>& others);

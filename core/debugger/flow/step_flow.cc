@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "debugger/flow/backlogs.h"
+
 namespace orrery::flow {
 namespace {
 
@@ -167,7 +169,8 @@ std::optional<LossReason> StepFlow::loses(const WorkItem& item) const {
 std::optional<StepFlow> perform_with_flow(sim::World& world, const sim::Action& action) {
   StepFlow out{.goroutine = goroutine_of(action), .subject = trace::subject_of(world, action)};
   QueueScope scope = scope_of(world, action);
-  std::vector<WorkItem> before = items_in(world, scope);
+  std::vector<WorkItem> before = items_outside_backlogs(world, scope);
+  const Backlogs backlogs(world, scope);
   const CallsBefore calls(world, scope.at);
   const sim::Network network = world.network();
   const server::Address member = server::member_address(member_at_risk(action, scope));
@@ -185,7 +188,10 @@ std::optional<StepFlow> perform_with_flow(sim::World& world, const sim::Action& 
   if (!had_failed && has_failed(world, scope)) out.work = PhaseWork::Refuse;
   PacketFlow(world, action, out).add(network, sent);
   calls.add_changed(world, scope, before);
-  const std::vector<WorkItem> after = items_in(world, scope);
+  std::vector<WorkItem> after = items_outside_backlogs(world, scope);
+  backlogs.add_changes(Backlogs(world, scope), before, after);
+  sort_items(before);
+  sort_items(after);
   add_moved(before, out.stopped == 0 ? after : before, scope, out.taken);
   add_moved(after, before, scope, out.put);
   return out;

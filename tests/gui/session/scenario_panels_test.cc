@@ -486,6 +486,27 @@ TEST_F(ScenarioPanelsTest, TheMapShowsEveryBandAfterAThirdOfItsRuns) {
   EXPECT_EQ(early, outline());
 }
 
+TEST_F(ScenarioPanelsTest, OneFollowerStandsForTheOthersOnlyInTheMapsFirstEstimate) {
+  on.type("cluster 5|settle|get a|scenario");
+  auto baseline =
+      outcomes::Baseline::play(on.timeline().config(), on.session().scenario().lines(), {}, {});
+  ASSERT_TRUE(baseline);
+  outcomes::OutcomeMap map(*std::move(baseline), *outcomes::parse_fault_choices("crash=1s"));
+  const auto has_untried_band = [&] {
+    return std::ranges::any_of(map.rows(2, 2), [&](const outcomes::MapRow& row) {
+      return std::ranges::any_of(row.bands, [&](const outcomes::Band& band) {
+        return band.outcome.verdict == outcomes::CellVerdict::Untried &&
+               (band.last - band.first + 1) * 8 > map.baseline().moments(2).size();
+      });
+    });
+  };
+  while (has_untried_band()) ASSERT_TRUE(map.advance(2));
+  EXPECT_LE(map.tried(2), 3U * 9);
+  while (map.advance(2)) {
+  }
+  EXPECT_EQ(map.tried(2), map.cells(2));
+}
+
 TEST_F(ScenarioPanelsTest, TheResultsOfManyLinesReadTheCallsOnce) {
   on.type("cluster 3|settle|repeat 30 lease grant 2|lease revoke L2|repeat 30 get k%|run 5s");
   finish();

@@ -1,6 +1,8 @@
 #include "search/outcomes/outcome_map.h"
 
 #include <algorithm>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include "base/text.h"
@@ -16,6 +18,22 @@ using ClientKind = result::ClientResult::Kind;
 
 // A row is first tried at so many even intervals, so that its whole width shows early.
 constexpr std::size_t kCoarseIntervals = 8;
+constexpr std::size_t kCoarseCells = kCoarseIntervals + 1;
+
+// The running followers to which no client has turned. A fault in one mostly ends as it does in another.
+std::vector<FaultTarget> plain_followers(const sim::World& at_end, std::uint32_t leader) {
+  std::set<std::uint32_t> special{leader};
+  for (const auto& [no, client] : at_end.clients()) {
+    for (const auto& [number, call] : client->calls()) special.insert(call.via);
+    for (const auto& [number, watch] : client->watches()) special.insert(watch.via);
+  }
+  std::vector<FaultTarget> out;
+  for (std::uint32_t no = 1; leader != 0 && no <= at_end.member_count(); ++no) {
+    if (at_end.member(no).up() && !special.contains(no))
+      out.push_back({server::member_address(no)});
+  }
+  return out;
+}
 
 // `untried` is the number of columns between two that have been tried.
 bool is_coarse_gap(std::size_t untried, std::size_t columns) {
@@ -174,6 +192,12 @@ OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
           {.fault = {choice, std::move(target)}, .cells = std::vector<Cell>(columns)});
     }
   }
+  const std::vector<FaultTarget> followers = plain_followers(
+      baseline_.player().world(), columns == 0 ? 0 : baseline_.moments(during).front().leader);
+  for (Row& row : out.rows) {
+    if (std::ranges::contains(followers, row.fault.target) && row.fault.target != followers.front())
+      row.like = followers.front();
+  }
   // A member's rows stand together.
   std::ranges::stable_sort(out.rows, {}, [](const Row& row) {
     const std::uint32_t member = row.fault.target.member();
@@ -260,7 +284,12 @@ std::size_t OutcomeMap::next_column(const Row& row) {
 bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
   Sheet& own = sheet(during);
   const std::vector<FaultMoment>& moments = baseline_.moments(during);
-  const auto row = std::ranges::min_element(own.rows, {}, &Row::tried);
+  // A row that has an estimate waits until the others have been tried coarsely.
+  const auto row = std::ranges::min_element(own.rows, {}, [&](const Row& one) {
+    const bool waits = one.like && one.tried < kCoarseCells;
+    return std::tuple(one.tried == moments.size(), waits ? kCoarseCells - 1 : one.tried, waits,
+                      one.tried);
+  });
   if (row == own.rows.end() || row->tried == moments.size()) return false;
   const std::size_t column = next_column(*row);
   const FaultMoment& moment = moments[column];
@@ -280,6 +309,13 @@ bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
   own.rows.insert(
       row + 1, {.fault = row->fault, .is_fixed = true, .cells = std::vector<Cell>(moments.size())});
   return true;
+}
+
+const OutcomeMap::Row& OutcomeMap::estimate_of(const Row& row, const Sheet& own) {
+  if (!row.like || row.tried >= std::min(kCoarseCells, row.cells.size())) return row;
+  const auto other =
+      std::ranges::find(own.rows, AddedFault{row.fault.choice, *row.like}, &Row::fault);
+  return other == own.rows.end() ? row : *other;
 }
 
 std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) const {
@@ -315,7 +351,8 @@ std::vector<MapRow> OutcomeMap::rows(std::size_t subject, std::size_t during) {
     std::string verb(row_of(choice.kind).verb);
     if (std::ranges::count(choices_, choice.kind, &FaultChoice::kind) > 1)
       verb += " for " + script::duration_text(choice.duration);
-    folded.push_back({{target}, {verb}, {{}, {row.fault}, row.is_fixed, bands_of(row, subject)}});
+    std::vector<Band> bands = bands_of(estimate_of(row, sheet(during)), subject);
+    folded.push_back({{target}, {verb}, {{}, {row.fault}, row.is_fixed, std::move(bands)}});
   }
   fold_rows(folded, &FoldedRow::targets, &FoldedRow::verbs);
   fold_rows(folded, &FoldedRow::verbs, &FoldedRow::targets);

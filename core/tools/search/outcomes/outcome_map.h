@@ -1,7 +1,8 @@
 // OutcomeMap answers "What could go wrong?". It has a sheet for each line of a scenario: a row for each fault, and a
 // column for each moment of that line. A cell is one trial, and remembers the result of every line. So one sheet can
 // be read for any line's outcomes, which lie in a few bands. A sheet is tried from coarse to fine, and in the end every
-// cell has been played. Until then, a band also covers the narrow gaps between its tried cells.
+// cell has been played. Until then, a band also covers the narrow gaps between its tried cells, and at first one
+// follower stands for the others that no client uses.
 #pragma once
 
 #include <cstddef>
@@ -104,6 +105,8 @@ class OutcomeMap {
     std::vector<Cell> cells = {};
     std::size_t tried = 0;
     bool has_fixed_twin = false;
+    std::optional<FaultTarget> like =
+        {};  // the follower whose row is the first estimate of this one
   };
   struct Sheet {
     std::vector<Row> rows;
@@ -118,6 +121,8 @@ class OutcomeMap {
   Cell cell_of(const FaultTrial& trial, bool is_fixed, std::size_t during);
   void note_breach(const FaultTrial& trial, std::size_t during);
   bool has_fix(const ProgressCallback& progress);
+  // The row itself, unless another is still the better estimate of it.
+  static const Row& estimate_of(const Row& row, const Sheet& own);
   std::vector<Band> bands_of(const Row& row, std::size_t subject) const;
 
   Baseline baseline_;

@@ -28,6 +28,8 @@ test_comparisons() { ORRERY_SCENARIOS=500 test_release -R '^Comparisons\.'; }
 
 test_marked_sessions() { ORRERY_SCENARIOS=300 test_release -R '^MarkedSessions\.'; }
 
+test_read_sessions() { ORRERY_SCENARIOS=200 test_release -R '^ReadSessions\.'; }
+
 orrery=$root/build/bin/orrery stock=$root/tests/stock
 
 row sanitized ci - "the tests of the member and its libraries, under AddressSanitizer and UndefinedBehaviorSanitizer" test_sanitized
@@ -55,6 +57,8 @@ row compared nightly - "in 500 generated runs, each comparison that a headline s
   test_comparisons
 row marked nightly - "in 300 generated sessions with edits and branches, each mark keeps its picture or says what has changed" \
   test_marked_sessions
+row indexed nightly - "in 200 generated sessions with edits and branches, the index has the violations, events and traces of a fresh replay" \
+  test_read_sessions
 row model nightly Go "generated scripts get the same responses from the simulator and from real etcd" \
   sample --count "$stock/model_oracle.py" "$orrery"
 row bands nightly Go "faults end as real etcdctl and etcd were recorded to end them, and twenty of those runs are played again" \

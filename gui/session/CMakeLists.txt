@@ -4,7 +4,7 @@ add_library(orrery_session STATIC
   panel_placement.cc guide_controls.cc
   controller.cc cursor_follower.cc narrator.cc run_files.cc run_saving.cc run_switcher.cc stepper.cc transcript.cc
   view_members.cc view_steps.cc batch_crash.cc lab.cc lab_player.cc lab_player_input.cc
-  lab_player_record.cc lab_player_secrets.cc layouts.cc long_work.cc open_run.cc run_index.cc branch_violations.cc run_list.cc selection.cc
+  lab_player_record.cc lab_player_secrets.cc layouts.cc long_work.cc open_run.cc run_index.cc run_list.cc selection.cc
   status_text.cc violation_actions.cc explainer.cc explainer_actions.cc explainer_words.cc main_event.cc side_by_side.cc
   figure/figure.cc figure/figure_definition.cc figure/figure_playback.cc figure/figure_run.cc figure/story.cc
   figure/book.cc figure/figure_drawing.cc figure/figure_listing.cc

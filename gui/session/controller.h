@@ -136,6 +136,8 @@ class Controller : public scene::RunFacts, public FrontEnd {
     return !is_busy() && steps_to_check() + index_.unsummarized_steps() > 0;
   }
   void advance_checks(std::size_t max_steps = 256);
+  // Reads up to that many steps for the results of the scenario's lines. Returns true if none is left.
+  bool witness_steps(std::size_t max_steps) { return index_.witness_steps(max_steps); }
   // "Checking invariants: 47,735 steps left"; empty unless has_pending_checks().
   std::string pending_checks_text() const;
 

@@ -107,15 +107,15 @@ bool CursorFollower::forget_old_timeline() {
   const bool is_same = !std::exchange(is_another_run_, false);
   if (is_same && timelines_ == host_.interpreter().timelines()) return false;
   host_.document().draft.reset();
-  forget_timeline();
+  forget_timeline(is_same && timelines_ + 1 == host_.interpreter().timelines());
   return true;
 }
 
-void CursorFollower::forget_timeline() {
+void CursorFollower::forget_timeline(bool is_edited) {
   ++run_changes_;
   host_.view_members().hold({});
   timelines_ = host_.interpreter().timelines();
-  index_.reset();
+  index_.reset(is_edited);
   host_.narrator().forget_branch();
   host_.explainer().reset();
 }
@@ -147,7 +147,7 @@ void CursorFollower::enter_run() {
   host_.narrator().forget_pin();
   selection_ = {};
   host_.scenario_panels().enter_run();
-  forget_timeline();
+  forget_timeline(false);
   index_.follow();
   forget_derived();
   show_step_alone();

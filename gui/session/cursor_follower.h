@@ -72,7 +72,7 @@ class CursorFollower {
   void show_step_alone();
   void show_steps_since(const PlaceBefore& before, CursorRoute route);
   bool forget_old_timeline();
-  void forget_timeline();
+  void forget_timeline(bool is_edited);
   void forget_derived();
 
   Controller& host_;

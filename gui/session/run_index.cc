@@ -17,13 +17,32 @@ constexpr std::size_t kMaxDeferredSteps = 30'000;
 
 }  // namespace
 
-void RunIndex::reset() {
+void RunIndex::reset(bool is_edited) {
+  const narration::KeptSteps& kept = host_.interpreter().kept_steps();
+  if (is_edited && kept.count > 0) {
+    branch_summary_.move_to(host_.timeline(), kept);
+  } else {
+    branch_summary_ = {};
+  }
   steps_ = {};
-  branch_summary_ = {};
   is_far_behind_ = false;
-  violations_ = {};
+  is_checking_later_ = false;
   sampler_ = {};
   requests_ = {};
+}
+
+script::ViolationLog& RunIndex::violations() const {
+  return host_.interpreter().monitor().log();
+}
+
+// The events and the server logs are read only once a panel or a command has asked for them.
+std::vector<narration::RunReader*> RunIndex::readers_beside(const narration::RunReader& first) {
+  const script::Interpreter& run = host_.interpreter();
+  std::vector<narration::RunReader*> out{&branch_summary_, &violations()};
+  if (run.events()->steps() > 0) out.push_back(run.events().get());
+  if (run.monitor().server_log().steps() > 0) out.push_back(&run.monitor().server_log());
+  std::erase(out, &first);
+  return out;
 }
 
 void RunIndex::follow() {
@@ -36,7 +55,7 @@ void RunIndex::resume() {
 }
 
 bool RunIndex::follow_summary(std::size_t max_steps) {
-  if (branch_summary_.follow(host_.timeline(), max_steps)) {
+  if (branch_summary_.follow(host_.timeline(), max_steps, readers_beside(branch_summary_))) {
     is_far_behind_ = false;
     return true;
   }
@@ -49,6 +68,8 @@ bool RunIndex::follow_summary(std::size_t max_steps) {
 }
 
 void RunIndex::continue_summary(std::size_t max_steps) {
+  // These steps are checked too, and check_steps() must announce what that finds.
+  is_catching_up_ = unchecked_steps() > 0;
   if (!follow_summary(max_steps)) return;
   host_.narrator().narrate_again();
   host_.notify(Controller::Change::History);
@@ -65,7 +86,9 @@ void RunIndex::defer_summary() {
 
 std::size_t RunIndex::unsummarized_steps() const {
   const std::size_t length = host_.branch().length();
-  return is_far_behind_ ? length - std::min(length, branch_summary_.ranks().size()) : 0;
+  if (!is_far_behind_) return 0;
+  // Another reader's slice can complete the summary, and one more must then announce it.
+  return std::max<std::size_t>(length - std::min(length, branch_summary_.steps()), 1);
 }
 
 void RunIndex::summarize_steps(std::size_t max_steps) {
@@ -77,6 +100,8 @@ const scene::Series& RunIndex::series() {
 }
 
 scene::RequestFacts& RunIndex::requests() {
+  const std::shared_ptr<trace::EventIndex>& events = host_.interpreter().events();
+  if (&requests_.index() != events.get()) requests_ = scene::RequestFacts(events);
   const std::size_t slice = is_tracing_due_ ? 0 : kTracedAtOnce;
   if (!requests_.follow(host_.timeline(), traces_in_slices_ ? slice : SIZE_MAX)) defer_tracing();
   return requests_;
@@ -104,13 +129,10 @@ std::size_t RunIndex::unchecked_steps() const {
 }
 
 bool RunIndex::check_steps(std::size_t max_steps) {
-  const script::Interpreter& run = host_.interpreter();
-  const std::size_t before = run.steps_to_look_at();
-  const std::size_t left = before - std::min(before, max_steps);
-  run.monitor().log().findings(run.timeline(), host_.position() - left);
-  is_catching_up_ = left > 0;
-  if (left == 0) checks_.reset();
-  return left == 0;
+  is_catching_up_ =
+      !violations().approach_cursor(host_.timeline(), max_steps, readers_beside(violations()));
+  if (!is_catching_up_) checks_.reset();
+  return !is_catching_up_;
 }
 
 const std::vector<scene::CheckStatus>& RunIndex::checks() {
@@ -121,18 +143,27 @@ const std::vector<scene::CheckStatus>& RunIndex::checks() {
 }
 
 std::size_t RunIndex::unchecked_later_steps() const {
-  const std::size_t left = violations_.steps_left(host_.timeline());
-  return violations_.is_under_way() || left > scene::kStepsCheckedAtOnce ? left : 0;
+  const std::size_t checked = std::max(host_.position(), violations().steps_on(host_.timeline()));
+  const std::size_t left = host_.branch().length() - checked;
+  // Another reader's slice can check the rest, and one more must then announce the findings.
+  if (is_checking_later_) return std::max<std::size_t>(left, 1);
+  return left > scene::kStepsCheckedAtOnce ? left : 0;
 }
 
 bool RunIndex::check_later_steps(std::size_t max_steps) {
-  violations_.check(host_.interpreter(), max_steps);
-  return !violations_.is_under_way();
+  is_checking_later_ = !witness_steps(max_steps);
+  return !is_checking_later_;
+}
+
+// A caller that sets no limit waits for the result, and must not wait for the other readers too.
+bool RunIndex::witness_steps(std::size_t max_steps) {
+  if (max_steps == SIZE_MAX) return violations().follow(host_.timeline());
+  return violations().follow(host_.timeline(), max_steps, readers_beside(violations()));
 }
 
 std::vector<script::Finding> RunIndex::first_violations() {
   if (unchecked_steps() == 0 && unchecked_later_steps() == 0) check_later_steps(SIZE_MAX);
-  return violations_.first_findings(host_.timeline());
+  return violations().first_findings(host_.timeline());
 }
 
 std::string RunIndex::hash_badge(std::uint32_t member) {

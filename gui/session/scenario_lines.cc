@@ -63,7 +63,7 @@ ScenarioLinesPanel::Listing ScenarioLinesPanel::catch_up(std::size_t max_steps) 
   }
   if (!is_followed) return Listing::Stopped;
   followed_steps_ = host_.branch().length();
-  model_.is_outdated = !scenario().witness(run, max_steps);
+  model_.is_outdated = !host_.witness_steps(max_steps);
   if (model_.is_outdated) return Listing::Unfinished;
   is_stale_ = false;
   list_lines();

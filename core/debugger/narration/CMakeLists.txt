@@ -1,5 +1,6 @@
 orrery_library(narration
   SOURCES
+    run_reader.cc
     branch_summary.cc entry_durability.cc message_summary.cc key_and_entry_format.cc narration.cc recent_sentences.cc step_context.cc
     evidence.cc fact.cc evidence_text.cc granted_leases.cc plain_names.cc
     step_granularity.cc sentences/background_work.cc sentences/client_decisions.cc sentences/clients.cc

@@ -5,7 +5,6 @@
 #include <iterator>
 #include <utility>
 
-#include "base/assert.h"
 #include "narration/change_log.h"
 #include "narration/invariant_text.h"
 #include "narration/key_and_entry_format.h"
@@ -19,8 +18,6 @@
 
 namespace orrery::narration {
 namespace {
-
-constexpr std::size_t kWorldEvery = 1024;  // steps between two cached worlds
 
 bool is_fault(const sim::Action& action) {
   return !holds_alternative<sim::Deliver>(action) && !holds_alternative<sim::RunLane>(action) &&
@@ -36,14 +33,13 @@ std::uint32_t client_in(const sim::Action& action) {
 }
 
 // Whether this step cuts or heals another link as part of the same command as the previous step.
-bool goes_on(const sim::Timeline& timeline, std::size_t position) {
-  if (position < 2) return false;
-  const sim::Action& last = timeline.action_before(position - 1);
-  const sim::Action& action = timeline.action_before(position);
+bool goes_on(const ReadStep& step) {
+  const bool cuts = holds_alternative<sim::Cut>(step.action);
+  if (step.position < 2 || (!cuts && !holds_alternative<sim::HealLink>(step.action))) return false;
+  const sim::Action last = step.timeline.action_before(step.position - 1);
   const bool is_alike =
-      (holds_alternative<sim::Cut>(last) && holds_alternative<sim::Cut>(action)) ||
-      (holds_alternative<sim::HealLink>(last) && holds_alternative<sim::HealLink>(action));
-  return is_alike && !sim::begins_line(timeline, position);
+      cuts ? holds_alternative<sim::Cut>(last) : holds_alternative<sim::HealLink>(last);
+  return is_alike && !sim::begins_line(step.timeline, step.position);
 }
 
 void forget(std::vector<Landmark>& marks, std::size_t position) {
@@ -67,75 +63,34 @@ Tone tone_of_response(const rpc::Response& response) {
 
 }  // namespace
 
-// After a branch switch, only the prefix that both branches share is kept.
-bool BranchSummary::follow(const sim::Timeline& timeline, std::size_t max_steps) {
-  if (!world_) {
-    world_ = sim::World(timeline.config());
-    worlds_.emplace(0, *world_);
-    branch_ = timeline.branch();
-  }
-  if (branch_ != timeline.branch()) {
-    forget_after(sim::common_past(timeline, branch_, timeline.branch()));
-    branch_ = timeline.branch();
-  }
-  const std::size_t length = timeline.branches()[branch_].length();
-  for (; max_steps > 0 && ranks_.size() < length; --max_steps) {
-    const std::size_t next = ranks_.size() + 1;
-    const sim::Action& action = timeline.action_before(next);
-    const bool is_there = next == timeline.position() || sim::reads_large_store(*world_, action);
-    if (is_there) {
-      sim::World behind = *world_;
-      sim::walk_on(timeline, next - 1, behind);
-      worlds_.insert_or_assign(next, std::move(behind));
-    }
-    look_at(action);
-    if (goes_on(timeline, next)) join_last_faults();
-    if (is_there && next % kWorldEvery != 0) worlds_.erase(next);
-  }
-  if (ranks_.size() < length) return false;
-  // The worlds are equal. Adopting the timeline's copy lets the two share memory.
-  if (timeline.position() == length) world_ = timeline.world();
-  return true;
-}
-
-void BranchSummary::forget_after(std::size_t position) {
-  if (position >= ranks_.size()) return;
-  const auto kept = std::prev(worlds_.upper_bound(position));
-  const std::size_t at = kept->first;
-  world_ = kept->second;
-  worlds_.erase(std::next(kept), worlds_.end());
-  ranks_.resize(at);
-  forget(landmarks_, at);
-  forget(faults_, at);
-  std::erase_if(losses_at_cuts_, [at](std::size_t one) { return one > at; });
-  own_changes().forget_after(at);
-  if (!faults_.empty() && faults_.back().goes_on && faults_.back().position == at) {
+void BranchSummary::forget_after(std::size_t position, const sim::World& /*world*/) {
+  ranks_.resize(position);
+  forget(landmarks_, position);
+  forget(faults_, position);
+  std::erase_if(losses_at_cuts_, [position](std::size_t one) { return one > position; });
+  own_changes().forget_after(position);
+  if (!faults_.empty() && faults_.back().goes_on && faults_.back().position == position) {
     faults_.back().goes_on = false;
     ranks_.back() = Rank::Landmark;
   }
-  std::erase_if(calls_, [&](const Bar& bar) { return bar.from > at; });
+  std::erase_if(calls_, [&](const Bar& bar) { return bar.from > position; });
   open_.clear();
   for (std::size_t i = 0; i < calls_.size(); ++i) {
     Bar& bar = calls_[i];
-    if (bar.to <= at && bar.to != 0) continue;
+    if (bar.to <= position && bar.to != 0) continue;
     bar.to = 0;
     bar.tone = Tone::Neutral;
     open_.emplace(std::pair(bar.client, bar.call), i);
   }
 }
 
-void BranchSummary::look_at(const sim::Action& action) {
-  const sim::World before = *world_;
-  if (const auto there = worlds_.find(ranks_.size() + 1); there != worlds_.end()) {
-    world_ = there->second;
-  } else {
-    const auto done = world_->perform(action);
-    check(done.has_value(), "a recorded action can be performed again");
-  }
-  StepNarration step_narration = classify(before, action, *world_);
+void BranchSummary::read(const ReadStep& step) {
+  const sim::World& before = *step.before;
+  const sim::Action& action = step.action;
+  StepNarration step_narration = classify(before, action, step.after);
   if (is_marked(step_narration.sentence) || std::ranges::any_of(step_narration.more, is_marked))
-    step_narration = narrate(before, action, *world_);
-  ranks_.push_back(stop_rank(before, action, *world_, step_narration.sentence));
+    step_narration = narrate(before, action, step.after);
+  ranks_.push_back(stop_rank(before, action, step.after, step_narration.sentence));
   const std::size_t position = ranks_.size();
   const auto keep = [&](const Sentence& one, std::vector<Landmark>& marks) {
     if (is_snapshot({.kind = one.kind, .label = {}, .text = {}}))
@@ -148,15 +103,15 @@ void BranchSummary::look_at(const sim::Action& action) {
       holds_alternative<sim::Reply>(action) && step_narration.sentence.tone != Tone::Lost;
   keep(step_narration.sentence, is_fault(action) && !is_harmless_reply ? faults_ : landmarks_);
   for (const Sentence& one : step_narration.more) keep(one, landmarks_);
-  for (StateChange& change : find_changes(before, action, *world_))
+  for (StateChange& change : find_changes(before, action, step.after))
     own_changes().add(std::move(change));
   if (const std::uint32_t client = client_in(action); client != 0) {
-    follow_calls(before, client);
-    if (std::string both = new_holders_text(before, *world_); !both.empty())
+    follow_calls(step, client);
+    if (std::string both = new_holders_text(before, step.after); !both.empty())
       landmarks_.push_back({position, kTwoHoldersMark, Tone::Lost, "two holders", std::move(both)});
   }
   if (!sent_into_cuts(before, action).empty()) losses_at_cuts_.push_back(position);
-  if (position % kWorldEvery == 0) worlds_.insert_or_assign(position, *world_);
+  if (goes_on(step)) join_last_faults();
 }
 
 // A partition is several cuts, and Step should not stop between them.
@@ -174,11 +129,12 @@ std::vector<Landmark> BranchSummary::faults() const {
   return out;
 }
 
-void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client) {
+void BranchSummary::follow_calls(const ReadStep& step, std::uint32_t client) {
+  const sim::World& before = *step.before;
   const client::Client nobody;
   const auto* known = sim::find_client(before, client);
   const client::Client& was = known == nullptr ? nobody : *known;
-  const auto* stayed = sim::find_client(*world_, client);
+  const auto* stayed = sim::find_client(step.after, client);
   const client::Client& is = stayed == nullptr ? nobody : *stayed;
   const auto open = [&](std::uint64_t call, const rpc::Request& request) {
     open_.emplace(std::pair(client, call), calls_.size());
@@ -203,7 +159,7 @@ void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client)
                if (then == nullptr) open(call_id, now->request);
                if (now != nullptr) return;
                const bool well =
-                   std::ranges::any_of(world_->external_responses(),
+                   std::ranges::any_of(step.after.external_responses(),
                                        [&](const client::ExternalClientResponse& response) {
                                          return response.ticket == call_id && !response.error;
                                        });

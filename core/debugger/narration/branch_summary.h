@@ -1,7 +1,5 @@
 // Summarizes a whole branch for the timeline: the rank of each step, landmarks, client calls, faults and state changes.
-// The summary grows incrementally by replaying steps on a private world, so a caller with a long backlog can catch up
-// in slices. Invariant violations are recorded elsewhere; violated_invariant() only words them.
-//   requires: one BranchSummary per timeline
+// Invariant violations are recorded elsewhere; violated_invariant() only words them.
 //   units: a step is identified by the timeline position that it leads to
 #pragma once
 
@@ -17,6 +15,7 @@
 
 #include "base/violation.h"
 #include "narration/narration.h"
+#include "narration/run_reader.h"
 #include "sim/timeline.h"
 
 namespace orrery::narration {
@@ -51,10 +50,9 @@ struct Bar {
   friend bool operator==(const Bar&, const Bar&) = default;
 };
 
-class BranchSummary {
+class BranchSummary final : public RunReader {
  public:
-  // Processes up to `max_steps` more steps of the current branch. Returns true when it has caught up.
-  bool follow(const sim::Timeline& timeline, std::size_t max_steps);
+  BranchSummary() : RunReader(Needs::WorldBefore) {}
 
   // ranks()[i] is the rank of the step from position i to i + 1.
   const std::vector<Rank>& ranks() const { return ranks_; }
@@ -81,16 +79,14 @@ class BranchSummary {
   std::size_t change_stop_before(std::size_t position) const;
 
  private:
+  void forget_after(std::size_t position, const sim::World& world) override;
+  void read(const ReadStep& step) override;
+
   ChangeLog& own_changes();
-  void forget_after(std::size_t position);
-  void look_at(const sim::Action& action);
   void join_last_faults();
-  void follow_calls(const sim::World& before, std::uint32_t client);
+  void follow_calls(const ReadStep& step, std::uint32_t client);
   void close_call(std::uint32_t client, std::uint64_t call, Tone tone);
 
-  sim::BranchId branch_ = 0;
-  std::map<std::size_t, sim::World> worlds_;  // periodic checkpoints
-  std::optional<sim::World> world_;  // the world at ranks_.size(); empty before the first follow()
   std::vector<Rank> ranks_;
   std::vector<Landmark> landmarks_;
   std::vector<Landmark> faults_;

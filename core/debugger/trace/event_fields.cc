@@ -160,7 +160,7 @@ void list_files(FieldLister& out, const disk::Disk& was, const disk::Disk& is) {
 }  // namespace
 
 std::vector<EventField> fields_of(const EventIndex& index, const TraceEvent& event,
-                                  const sim::Timeline& timeline) {
+                                  const sim::Timeline& timeline, std::size_t position) {
   sim::Timeline run = timeline;
   const sim::World before = run.world_at(event.step - 1);
   const sim::World after = run.world_at(event.step);
@@ -168,7 +168,9 @@ std::vector<EventField> fields_of(const EventIndex& index, const TraceEvent& eve
   const narration::StepScene scene(before, action, after);
   FieldLister out(after);
   if (event.kind == EventKind::Request) {
-    list_request(out, index.requests().at(event.request));
+    TracedRequest request = index.requests().at(event.request);
+    request.forget_after(position);
+    list_request(out, request);
     return out.take();
   }
   out.line("action", describe(before, action));

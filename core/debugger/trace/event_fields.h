@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -19,7 +20,8 @@ struct EventField {
 
 // Fields with default values are left out, long lists and values are shortened, and passwords are hidden. This replays
 // the steps since the last checkpoint, so call it for one event and not for a list.
+// A request is shown as it stands at `position`.
 std::vector<EventField> fields_of(const EventIndex& index, const TraceEvent& event,
-                                  const sim::Timeline& timeline);
+                                  const sim::Timeline& timeline, std::size_t position = SIZE_MAX);
 
 }  // namespace orrery::trace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -148,13 +149,14 @@ bool holds_for_request(const FilterTerm& term, const TracedRequest& request, std
       return outcome == RequestOutcome::Error || outcome == RequestOutcome::TimedOut;
     case TermType::Waiting: return outcome == RequestOutcome::Waiting;
     case TermType::Request: return request.no == term.number;
-    case TermType::User: return request.user == term.text;
+    case TermType::User: return request.user_at(position) == term.text;
     case TermType::Entry: return request.entry_at(position) == Index(term.number);
     case TermType::Key:
       return std::ranges::any_of(
           request.keys, [&](const KeyRange& keys) { return touches_key(keys, term.text); });
     case TermType::Text:
-      return contains_folded(request.text, term.text) || contains_folded(request.user, term.text) ||
+      return contains_folded(request.text, term.text) ||
+             contains_folded(request.user_at(position), term.text) ||
              contains_folded(request.result_at(position), term.text);
     case TermType::Kind:
     case TermType::Party: break;
@@ -169,12 +171,12 @@ bool has_milestone_at(const TracedRequest& request, std::size_t step) {
   });
 }
 
+// requires: it is no text that is sought in a step
 bool holds_for_event(const FilterTerm& term, const TraceEvent& event, const RequestLog& requests,
                      std::size_t position) {
   const bool is_request = event.kind == EventKind::Request;
   if (term.type == TermType::Kind) return event.kind == static_cast<EventKind>(term.number);
   if (term.type == TermType::Party) return event.at == term.party || event.from == term.party;
-  if (term.type == TermType::Text && !is_request) return contains_folded(event.text, term.text);
   if (term.type == TermType::Request && !is_request && term.number <= requests.all().size() &&
       has_milestone_at(requests.at(static_cast<RequestNumber>(term.number)), event.step))
     return true;
@@ -219,17 +221,21 @@ Result<EventFilter> EventFilter::parse(std::string_view line) {
 
 std::vector<std::size_t> EventFilter::matches(const EventIndex& index, std::size_t position,
                                               std::size_t first) const {
+  const EventList& events = index.events();
+  std::map<const Term*, EventList::TextSearch> searches;
   std::vector<std::size_t> out;
-  const std::size_t count = index.count(position);
-  for (std::size_t i = first; i < count; ++i) {
+  for (std::size_t place = first, count = index.count(position); place < count; ++place) {
+    const TraceEvent event = events.outline(place);
     const auto holds = [&](const Term& term) {
-      return holds_for_event(term, index.events()[i], index.requests(), position) !=
-             term.is_negated;
+      if (term.type != TermType::Text || event.kind == EventKind::Request)
+        return holds_for_event(term, event, index.requests(), position) != term.is_negated;
+      auto& search = searches.try_emplace(&term, events, term.text).first->second;
+      return search.finds(place) != term.is_negated;
     };
     const auto all_hold = [&](const std::vector<Term>& all) {
       return std::ranges::all_of(all, holds);
     };
-    if (std::ranges::any_of(alternatives_, all_hold)) out.push_back(i);
+    if (std::ranges::any_of(alternatives_, all_hold)) out.push_back(place);
   }
   return out;
 }

@@ -1,75 +1,63 @@
 #include "trace/event_index.h"
 
-#include <algorithm>
 #include <utility>
 
-#include "sim/branches.h"
+#include "base/text.h"
 
 namespace orrery::trace {
+namespace {
 
-bool EventIndex::follow(const sim::Timeline& timeline, std::size_t max_steps) {
-  if (!world_) {
-    forget_after(timeline, 0);
-  } else if (branch_ != timeline.branch()) {
-    const std::size_t shared = sim::common_past(timeline, branch_, timeline.branch());
-    if (shared < steps_) forget_after(timeline, shared);
-  }
-  branch_ = timeline.branch();
-  const std::size_t length = timeline.branches()[branch_].length();
-  for (; max_steps > 0 && steps_ < length; --max_steps) add_step(timeline);
-  if (steps_ < length) return false;
-  // The worlds are equal. Adopting the timeline's copy lets the two share memory.
-  if (timeline.position() == length) world_ = timeline.world();
-  return true;
+std::vector<std::string> errors_received(const client::Client& before,
+                                         const client::Client& after) {
+  std::vector<std::string> out;
+  difference(
+      before.open_calls(), after.open_calls(),
+      [&](std::uint64_t number, const bool* was_open, const bool* /*is_open*/) {
+        const client::Call* call = was_open == nullptr ? nullptr : after.calls().find(number);
+        if (call == nullptr || !call->answer || !call->answer->error) return;
+        out.push_back(text("c{} {}: {}", after.no(), call->line, call->answer->error->detail));
+      });
+  difference(before.watches(), after.watches(),
+             [&](std::uint64_t, const client::Watch* was, const client::Watch* is) {
+               if (was == nullptr || is == nullptr || was->responses.size() >= is->responses.size())
+                 return;
+               const rpc::WatchResponse& last = is->responses.back();
+               const std::string reason =
+                   last.compact_revision > 0
+                       ? "etcdserver: mvcc: required revision has been compacted"
+                       : last.cancel_reason;
+               if (!reason.empty()) out.push_back(text("c{} {}: {}", after.no(), is->line, reason));
+             });
+  return out;
 }
 
-bool EventIndex::follow_to(const sim::Timeline& timeline, std::size_t position,
-                           const ProgressCallback& progress_callback) {
-  constexpr std::size_t kStepsPerReport = 256;
-  do {
-    if (!progress_callback.lasts(steps_, position)) return false;
-    follow(timeline, std::min(kStepsPerReport, position - steps_));
-  } while (steps_ < position);
-  return true;
+}  // namespace
+
+void EventIndex::forget_after(std::size_t position, const sim::World& world) {
+  for (EventList* list : {&events_, &submissions_, &errors_}) list->forget_after(position);
+  requests_.forget_after(position, world);
 }
 
-std::size_t EventIndex::count(std::size_t position) const {
-  const auto next = std::ranges::upper_bound(events_, position, {}, &TraceEvent::step);
-  return static_cast<std::size_t>(next - events_.begin());
-}
-
-RequestNumber EventIndex::request_at(std::size_t step) const {
-  const auto first = std::ranges::lower_bound(events_, step, {}, &TraceEvent::step);
-  return first == events_.end() || first->step != step ? 0 : first->request;
-}
-
-void EventIndex::forget_after(const sim::Timeline& timeline, std::size_t position) {
-  world_ = sim::Timeline(timeline).world_at(position);
-  steps_ = position;
-  events_.resize(count(position));
-  requests_.forget_after(position, *world_);
-}
-
-void EventIndex::add_step(const sim::Timeline& timeline) {
-  const sim::World before = *world_;
-  TraceEvent event = replay_step(timeline, ++steps_, *world_);
-  const sim::Action action = timeline.action_before(steps_);
-  const narration::StepScene scene(before, action, *world_);
+void EventIndex::read(const narration::ReadStep& step) {
+  const narration::StepScene scene(*step.before, step.action, step.after);
+  TraceEvent event = event_of_step(scene, step.position, step.notes);
   const std::size_t known = requests_.all().size();
-  event.request = requests_.observe(scene, steps_);
-  if (event.at.no == 0 && scene.member != 0) event.at = server::member_address(scene.member);
-  const bool only_begins = holds_alternative<sim::Submit>(action) && requests_.all().size() > known;
-  if (!only_begins) events_.push_back(std::move(event));
+  event.request = requests_.observe(scene, step.position);
+  const bool only_begins = scene.act<sim::Submit>() != nullptr && requests_.all().size() > known;
+  (only_begins ? submissions_ : events_).push_back(event);
   for (std::size_t i = known; i < requests_.all().size(); ++i) {
     const TracedRequest& request = requests_.all()[i];
     const std::uint32_t member = request.attempts.empty() ? 0 : request.attempts.front().member;
-    events_.push_back({.step = steps_,
+    events_.push_back({.step = step.position,
                        .when = request.began,
                        .kind = EventKind::Request,
                        .at = server::member_address(member),
                        .from = server::client_address(request.client),
                        .request = request.no});
   }
+  if (scene.client_was == nullptr || scene.client_is == nullptr) return;
+  for (std::string& error : errors_received(*scene.client_was, *scene.client_is))
+    errors_.push_back({.step = step.position, .when = event.when, .text = std::move(error)});
 }
 
 }  // namespace orrery::trace

@@ -1,7 +1,5 @@
 // EventIndex lists everything that happened on the current branch: one event for each request and one for each other
-// step. It grows by replaying steps on a private world, so a caller with a long backlog can catch up in slices, and it
-// keeps the shared prefix when the branch changes. event_filter.h searches it.
-//   requires: one EventIndex per timeline
+// step. `trace`, `events`, the search box and the Requests panels all read it, and event_filter.h searches it.
 //   units: a step is identified by the timeline position that it leads to
 #pragma once
 
@@ -12,40 +10,34 @@
 #include <string_view>
 #include <vector>
 
-#include "base/progress_callback.h"
-#include "sim/timeline.h"
+#include "narration/run_reader.h"
+#include "trace/event_list.h"
 #include "trace/request_log.h"
-#include "trace/step_event.h"
 
 namespace orrery::trace {
 
-class EventIndex {
+class EventIndex final : public narration::RunReader {
  public:
-  // Processes up to `max_steps` more steps of the current branch. Returns true when it has caught up.
-  bool follow(const sim::Timeline& timeline, std::size_t max_steps = SIZE_MAX);
-  // Processes the steps up to `position`. Returns false if the callback has canceled it.
-  bool follow_to(const sim::Timeline& timeline, std::size_t position,
-                 const ProgressCallback& progress_callback);
-  // The steps processed so far.
-  std::size_t steps() const { return steps_; }
+  EventIndex() : RunReader(Needs::WorldBeforeAndNotes) {}
 
   // Ordered by step.
-  const std::vector<TraceEvent>& events() const { return events_; }
+  const EventList& events() const { return events_; }
   // How many events have happened by `position`.
-  std::size_t count(std::size_t position) const;
-  // The request that the step concerned, or 0.
-  RequestNumber request_at(std::size_t step) const;
+  std::size_t count(std::size_t position) const { return events_.count(position); }
+  // The steps that only begin requests, and for which events() has those requests instead.
+  const EventList& submissions() const { return submissions_; }
+  // The errors that simulated clients received: failed calls, and watches that the server canceled.
+  const EventList& errors() const { return errors_; }
 
   const RequestLog& requests() const { return requests_; }
 
  private:
-  void forget_after(const sim::Timeline& timeline, std::size_t position);
-  void add_step(const sim::Timeline& timeline);
+  void forget_after(std::size_t position, const sim::World& world) override;
+  void read(const narration::ReadStep& step) override;
 
-  sim::BranchId branch_ = 0;
-  std::size_t steps_ = 0;
-  std::optional<sim::World> world_;  // the world at steps_; empty before the first follow()
-  std::vector<TraceEvent> events_;
+  EventList events_;
+  EventList submissions_;
+  EventList errors_;
   RequestLog requests_;
 };
 

@@ -75,6 +75,28 @@ AttemptProgress RpcAttempt::progress_at(std::size_t position) const {
                                          : AttemptProgress::Forwarded;
 }
 
+void TracedRequest::forget_after(std::size_t position) {
+  const auto drop_later = [position](auto& records) {
+    while (!records.empty() && records.back().step > position) records.pop_back();
+  };
+  drop_later(attempts);
+  for (RpcAttempt& attempt : attempts) {
+    drop_later(attempt.milestones);
+    if (attempt.effect_step > position) attempt.effect_step = 0;
+  }
+  if (user_step > position) {
+    user.clear();
+    user_step = 0;
+  }
+  if (last_step <= position) return;
+  last_step = 0;
+  ended = {};
+  outcome = RequestOutcome::Waiting;
+  error.reset();
+  result.clear();
+  revision = 0;
+}
+
 std::string TracedRequest::result_at(std::size_t position) const {
   if (has_ended(position)) return result;
   const RpcAttempt* attempt = attempt_at(position);

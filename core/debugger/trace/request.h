@@ -107,12 +107,13 @@ struct TracedRequest {
   std::uint32_t client = 0;  // 0 = the leader revokes an expired lease
   std::uint64_t call = 0;    // the client's number for the call or watch
   bool is_watch = false;
-  bool is_external = false;  // of a real client of `orrery serve`
-  bool is_program = false;   // of a client program such as `lock`, or the login of a watch
-  std::string watch_name;    // "w1"
-  std::string user;          // empty if there is none
-  std::string text;          // "put /jobs/17 done --lease L1"
-  rpc::Request request;      // for a watch, a RangeRequest with its keys and start revision
+  bool is_external = false;   // of a real client of `orrery serve`
+  bool is_program = false;    // of a client program such as `lock`, or the login of a watch
+  std::string watch_name;     // "w1"
+  std::string user;           // empty if there is none
+  std::size_t user_step = 0;  // at which a member read a real client's user from its token
+  std::string text;           // "put /jobs/17 done --lease L1"
+  rpc::Request request;       // for a watch, a RangeRequest with its keys and start revision
   std::vector<KeyRange> keys;
   std::size_t first_step = 0;
   Nanos began;
@@ -127,6 +128,12 @@ struct TracedRequest {
   std::int64_t revision =
       0;  // in the response's header, or the one that canceled a watch by compaction
 
+  // Makes it the record that the steps up to `position` give. requires: first_step <= position
+  void forget_after(std::size_t position);
+  // Empty until it is known.
+  std::string_view user_at(std::size_t position) const {
+    return user_step <= position ? std::string_view(user) : std::string_view();
+  }
   bool has_ended(std::size_t position) const { return last_step != 0 && last_step <= position; }
   RequestOutcome outcome_at(std::size_t position) const {
     return has_ended(position) ? outcome : RequestOutcome::Waiting;

@@ -10,28 +10,8 @@
 namespace orrery::trace {
 namespace {
 
-template <class Record>
-void drop_after(std::vector<Record>& records, std::size_t position) {
-  while (!records.empty() && records.back().step > position) records.pop_back();
-}
-
-void rewind_request(TracedRequest& request, std::size_t position) {
-  drop_after(request.attempts, position);
-  for (RpcAttempt& attempt : request.attempts) {
-    drop_after(attempt.milestones, position);
-    if (attempt.effect_step > position) attempt.effect_step = 0;
-  }
-  if (request.last_step <= position) return;
-  request.last_step = 0;
-  request.ended = {};
-  request.outcome = RequestOutcome::Waiting;
-  request.error.reset();
-  request.result.clear();
-  request.revision = 0;
-}
-
 void rewind_lease(LeaseHistory& lease, std::size_t position) {
-  drop_after(lease.renewals, position);
+  std::erase_if(lease.renewals, [&](const auto& one) { return one.step > position; });
   if (lease.ended_step <= position) return;
   lease.ended_step = 0;
   lease.revocation = 0;
@@ -71,7 +51,7 @@ RequestNumber RequestLog::observe(const narration::StepScene& scene, std::size_t
 
 void RequestLog::forget_after(std::size_t position, const sim::World& world) {
   requests_.resize(count(position));
-  for (TracedRequest& request : requests_) rewind_request(request, position);
+  for (TracedRequest& request : requests_) request.forget_after(position);
   const auto forget = [&](auto&... links) {
     (std::erase_if(links, [&](const auto& row) { return row.second.step > position; }), ...);
   };

@@ -121,7 +121,10 @@ void RequestLog::observe_handler(const Scene& scene, const Link& link, const Han
                                  const HandlerLane& is) {
   using Phase = server::CallPhase;
   TracedRequest& request = edit(link.request);
-  if (request.is_external && request.user.empty()) request.user = is.user.username;
+  if (request.is_external && request.user.empty() && !is.user.username.empty()) {
+    request.user = is.user.username;
+    request.user_step = step_;
+  }
   const bool has_run =
       scene.on_lane(LaneKind::Handler) && scene.was->handlers.find(scene.lane->no) == &was;
   if (has_run && phase_of(was) == Phase::Serve && !request.keys.empty()) {

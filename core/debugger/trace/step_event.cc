@@ -1,13 +1,9 @@
 #include "trace/step_event.h"
 
-#include <vector>
-
-#include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "narration/narration.h"
 #include "sim/external_node/value_text.h"
-#include "sim/replay.h"
 
 namespace orrery::trace {
 namespace {
@@ -62,21 +58,16 @@ std::string_view to_text(EventKind kind) {
   return {};
 }
 
-TraceEvent replay_step(const sim::Timeline& timeline, std::size_t step, sim::World& world) {
-  const sim::Action action = timeline.action_before(step);
-  const sim::World before = world;
-  TraceEvent out{.step = step, .at = place_of_action(action), .text = describe(world, action)};
-  if (const auto* deliver = get_if<sim::Deliver>(&action)) out.from = deliver->message.from;
-  if (const auto* run = get_if<sim::RunLane>(&action)) out.phase = lane_about(world, *run);
-  if (sim::reads_large_store(world, action)) {
-    sim::walk_on(timeline, step - 1, world);
-  } else {
-    std::vector<std::string> notes;
-    check(world.perform(action, &notes).has_value(), "a recorded action can be performed again");
-    for (const std::string& note : notes) out.text += "; " + note;
-  }
-  out.when = world.now();
-  out.kind = kind_of_step(before, action, world);
+TraceEvent event_of_step(const narration::StepScene& scene, std::size_t step,
+                         const std::vector<std::string>& notes) {
+  TraceEvent out{.step = step,
+                 .when = scene.after.now(),
+                 .kind = kind_of_step(scene.before, scene.action, scene.after),
+                 .at = place_of_action(scene.action),
+                 .text = describe(scene.before, scene.action)};
+  if (out.at.no == 0 && scene.member != 0) out.at = server::member_address(scene.member);
+  if (scene.is_arrival()) out.from = scene.message->from;
+  for (const std::string& note : notes) out.text.append("; ").append(note);
   return out;
 }
 
@@ -94,7 +85,7 @@ std::string describe(const sim::World& world, const sim::Action& action) {
                        [&](const sim::RunLane& a) { return lane_about(world, a); },
                        [](const auto&) { return std::string(); }},
             action);
-  return about.empty() ? sim::to_text(action) : text("{} ({})", sim::to_text(action), about);
+  return about.empty() ? sim::to_text(action) : sim::to_text(action) + " (" + about + ")";
 }
 
 server::Address place_of_action(const sim::Action& action) {

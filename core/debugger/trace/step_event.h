@@ -1,12 +1,13 @@
-// Turns one step into an event: its kind, where it happened, and a line of text. The event index keeps these, and
-// `search` reads them one by one.
+// Turns one step into an event: its kind, where it happened, and a line of text. The event index keeps these.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "narration/step_context.h"
 #include "sim/timeline.h"
 #include "trace/request.h"
 
@@ -31,11 +32,13 @@ struct TraceEvent {
   RequestNumber request = 0;  // the request that begins, or the first one that the step concerned
   std::string text =
       {};  // "deliver n1->n2 append#3 (MsgApp term 2 ...)"; empty for a request, which has its own
-  std::string phase = {};  // of a lane's step, as server::position_of() names it
+
+  friend bool operator==(const TraceEvent&, const TraceEvent&) = default;
 };
 
-// Advances `world` by the step that leads to position `step` of the timeline's branch, and describes that step.
-TraceEvent replay_step(const sim::Timeline& timeline, std::size_t step, sim::World& world);
+// `notes` are those of World::perform(). The event's request is not set.
+TraceEvent event_of_step(const narration::StepScene& scene, std::size_t step,
+                         const std::vector<std::string>& notes);
 
 // "deliver n1->n2 append#3 (MsgApp term 2 ...)", "run n1 raft (wal-sync)". The world is the one before.
 std::string describe(const sim::World& world, const sim::Action& action);

@@ -108,10 +108,7 @@ Json follow_headline(PageSession& session, const Json& /*question*/) {
 
 Json server_log(PageSession& session, const Json& question) {
   constexpr std::size_t kMaxLines = 300;
-  // The log replays only the steps that it has not seen, so it is kept until another run begins.
-  static script::ServerLog log;
-  static std::uint64_t run = 0;
-  if (std::exchange(run, session.runs()) != session.runs()) log = {};
+  script::ServerLog& log = session.interpreter().monitor().server_log();
   const auto lines = log.lines(session.timeline(), question.value("member", 0U));
   Json out = Json::array();
   for (const script::ServerLogLine& one :
@@ -128,7 +125,7 @@ Json server_log(PageSession& session, const Json& question) {
 Json search(PageSession& session, const Json& question) {
   constexpr std::size_t kMaxMatches = 12;
   const script::SearchResult found = script::search_steps(
-      session.timeline(), question.at("words").get<std::string>(), kMaxMatches);
+      session.interpreter(), question.at("words").get<std::string>(), kMaxMatches);
   Json out = Json::array();
   for (const script::SearchMatch& one : found.matches) {
     out.push_back(

@@ -30,9 +30,8 @@ PicturePanel* make_pinned_values_panel(Session* session, const Theme* theme, QWi
 }
 
 PicturePanel* make_server_log_panel(Session* session, const Theme* theme, QWidget* parent) {
-  const auto draw = [log = script::ServerLog(), run = std::uint64_t{0}](
-                        const Session& shown, const Scene& scene) mutable {
-    if (std::exchange(run, shown.runs()) != shown.runs()) log = {};
+  const auto draw = [](const Session& shown, const Scene& scene) {
+    script::ServerLog& log = shown.interpreter().monitor().server_log();
     const bool is_program = !shown.world().config().program.empty();
     return draw_server_log(
         log.lines(shown.timeline(), is_program ? shown.pinned_member() : scene.member), scene);

@@ -142,13 +142,13 @@ void SearchBox::offer_step(const QString& query) {
   found_.push_back({"go to " + name.toStdString(), {.kind = Ref::Kind::Step, .number = step}});
 }
 
-// Searching the history replays the run, so a long one is searched on request and not at every keystroke.
+// The first search of the history reads the whole run, so a long one is searched on request and not at every keystroke.
 void SearchBox::offer_history(const QString& query) {
   history_row_ = -1;
   if (query.isEmpty()) return;
   if (session_->branch().length() <= kStepsSearchedAtOnce) {
     return add_matches(
-        script::search_steps(session_->timeline(), query.toStdString(), kShownAtOnce));
+        script::search_steps(session_->interpreter(), query.toStdString(), kShownAtOnce));
   }
   history_row_ = static_cast<int>(found_.size());
   found_.push_back({phrase("Search all %1 steps for faults, messages and errors")
@@ -171,7 +171,7 @@ void SearchBox::search_history() {
   const std::string query = line_->text().trimmed().toStdString();
   script::SearchResult result;
   session_->work(phrase("Searching the run."), [&](const ProgressCallback& progress) {
-    result = script::search_steps(session_->timeline(), query, kMaxMatches, progress);
+    result = script::search_steps(session_->interpreter(), query, kMaxMatches, progress);
   });
   history_row_ = -1;
   found_.clear();

@@ -91,9 +91,7 @@ class EventsPainter {
 
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
-  const trace::TraceEvent& event_at(std::size_t place) const {
-    return facts_.index().events()[place];
-  }
+  trace::TraceEvent event_at(std::size_t place) const { return facts_.index().events()[place]; }
   static std::string fold_of(std::size_t place) { return text("event-{}", place); }
 
   void lay_out_columns() {
@@ -211,7 +209,7 @@ class EventsPainter {
   }
 
   void draw_last_step(const Rect& band) {
-    const trace::TraceEvent& event = event_at(total_ - 1);
+    const trace::TraceEvent event = event_at(total_ - 1);
     const std::string what =
         event.kind == trace::EventKind::Request
             ? facts_.requests().at(event.request).text
@@ -278,7 +276,7 @@ class EventsPainter {
   }
 
   void draw_event(std::size_t place, const Rect& band, bool is_open) {
-    const trace::TraceEvent& event = event_at(place);
+    const trace::TraceEvent event = event_at(place);
     const bool is_request = event.kind == trace::EventKind::Request;
     const Highlight highlight{
         .touched = is_request ? event.request == latest_ : event.step == facts_.position(),

@@ -5,9 +5,11 @@
 
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
@@ -20,16 +22,20 @@ namespace orrery::scene {
 
 class RequestFacts {
  public:
+  RequestFacts() = default;
+  // Shares the index with the console's commands.
+  explicit RequestFacts(std::shared_ptr<trace::EventIndex> index) : index_(std::move(index)) {}
+
   // Indexes up to `max_steps` more steps. Returns true once the index reaches the timeline's cursor. The other
   // functions read the timeline, so call this after every change to it.
   bool follow(const sim::Timeline& timeline, std::size_t max_steps = SIZE_MAX);
 
   // The cursor's position. The panels show nothing that happens after it.
   std::size_t position() const { return timeline_->position(); }
-  bool is_ready() const { return index_.steps() >= position(); }
+  bool is_ready() const { return index_->steps() >= position(); }
   const sim::Timeline& timeline() const { return *timeline_; }
-  const trace::EventIndex& index() const { return index_; }
-  const trace::RequestLog& requests() const { return index_.requests(); }
+  const trace::EventIndex& index() const { return *index_; }
+  const trace::RequestLog& requests() const { return index_->requests(); }
 
   // These require is_ready(). A result is valid until the next follow(), or the next call with another argument.
   // Returns the places in index().events() that match. Errors: as EventFilter::parse.
@@ -40,7 +46,7 @@ class RequestFacts {
 
  private:
   const sim::Timeline* timeline_ = nullptr;
-  trace::EventIndex index_;
+  std::shared_ptr<trace::EventIndex> index_ = std::make_shared<trace::EventIndex>();
   // The branch, the position and the indexed steps for which the answers below hold.
   std::tuple<sim::BranchId, std::size_t, std::size_t> answered_for_;
   std::optional<std::string> filter_;

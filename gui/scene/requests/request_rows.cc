@@ -71,11 +71,8 @@ trace::RequestNumber latest_request(const RequestFacts& facts, const Scene& scen
        --no) {
     if (!log.at(no).is_program) return no;
   }
-  const std::vector<trace::TraceEvent>& events = facts.index().events();
-  for (std::size_t at = facts.index().count(facts.position()); at > 0; --at) {
-    if (events[at - 1].request != 0) return events[at - 1].request;
-  }
-  return count;
+  const trace::RequestNumber last = facts.index().events().last_request(facts.position());
+  return last != 0 ? last : count;
 }
 
 trace::RequestNumber shown_request(const RequestFacts& facts, const Scene& scene) {

@@ -1,5 +1,6 @@
 // Tests the event index, its filter and the decoded fields.
 #include <algorithm>
+#include <set>
 
 #include "tests/debugger/trace/traced_run.h"
 #include "trace/event_filter.h"
@@ -13,7 +14,7 @@ std::vector<std::string> filtered(const EventIndex& index, std::string_view line
   EXPECT_TRUE(filter) << line;
   std::vector<std::string> out;
   for (const std::size_t at : filter.value_or(EventFilter()).matches(index, position)) {
-    const TraceEvent& event = index.events()[at];
+    const TraceEvent event = index.events()[at];
     out.push_back(event.kind == EventKind::Request ? index.requests().at(event.request).text
                                                    : event.text);
   }
@@ -23,8 +24,10 @@ std::vector<std::string> filtered(const EventIndex& index, std::string_view line
 // Everything that an index knows, for comparing two of them.
 std::vector<std::string> contents_of(const EventIndex& index) {
   std::vector<std::string> out;
-  for (const TraceEvent& one : index.events())
+  for (std::size_t place = 0; place < index.events().size(); ++place) {
+    const TraceEvent one = index.events()[place];
     out.push_back(text("{} {} {}", one.step, one.request, one.text));
+  }
   for (const TracedRequest& one : index.requests().all()) {
     out.push_back(text("{} {} {}", one.text, one.last_step, one.result));
     for (const Span& span : spans_of(one, index.steps(), {})) {
@@ -59,6 +62,51 @@ TEST(EventFilter, FilterTermsSelectEventsByKindKeyUserParticipantAndOutcome) {
   EXPECT_EQ(filtered(index, "").size(), index.events().size());
   EXPECT_THAT(filtered(index, "waiting", index.requests().all().back().first_step),
               ElementsAre("get /jobs/*"));
+}
+
+TEST(EventList, KeepsEveryTextAndFindsItByAnyPart) {
+  const std::vector<std::string> texts{"",
+                                       "0",
+                                       "put 007 00",
+                                       "put 7 0",
+                                       "n1->N22 #18446744073709551615",
+                                       std::string(40, '9') + "x",
+                                       std::string("\0\xff 1", 4)};
+  EventList list;
+  std::vector<TraceEvent> all;
+  const auto append = [&](std::size_t step) {
+    all.push_back({.step = step,
+                   .when = seconds(static_cast<std::int64_t>(step)),
+                   .request = step % 300 == 7 ? static_cast<RequestNumber>(step) : 0,
+                   .text = texts[all.size() % texts.size()]});
+    list.push_back(all.back());
+  };
+  for (const std::size_t kept : {600U, 256U, 100U, 0U, 650U}) {
+    for (std::size_t step = all.size() + 1; step <= 700; ++step) append(step);
+    list.forget_after(kept);
+    all.resize(kept);
+    ASSERT_EQ(list.size(), kept);
+    for (std::size_t place = 0; place < kept; ++place) ASSERT_TRUE(list[place] == all[place]);
+    EXPECT_EQ(list.last_request(kept), kept == 0 ? 0 : (kept - 7) / 300 * 300 + 7);
+  }
+  for (const std::string query : {"07 0", "7 00", "put", "22 #1844", "->N", "999x", "0", "t 8"}) {
+    EventList::TextSearch search(list, query);
+    for (std::size_t place = 0; place < texts.size(); ++place)
+      EXPECT_EQ(search.finds(place), texts[place].contains(query)) << query << " in " << place;
+  }
+}
+
+TEST(EventList, TheStepsOfAnIdleClusterHaveFewWordings) {
+  TracedRun run;
+  run.play("run 60s");
+  const EventList& events = run.index().events();
+  std::set<std::string> wordings;
+  for (std::size_t place = 0; place < events.size(); ++place) {
+    std::string words = events[place].text;
+    std::erase_if(words, [](char letter) { return letter >= '0' && letter <= '9'; });
+    wordings.insert(std::move(words));
+  }
+  EXPECT_LT(wordings.size(), events.size() / 50);
 }
 
 TEST(EventFilter, TheErrorForAnIncompleteFilterNamesWhatIsMissing) {

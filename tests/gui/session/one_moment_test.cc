@@ -139,9 +139,10 @@ TEST(PendingChecks, CatchUpInBoundedSlicesAcrossTimeTravelAndFindWhatOnePassFind
       "cluster 3 --bug mvcc_restore_ignores_lone_tombstone|until leader != none|put a 1|del a|"
       "settle|compact 3 --batch-limit 1 --crash n3|restart n3|step 5000");
   EXPECT_EQ(scene::summarize_invariants(on.checks()).brief, "11 unchecked");
-  EXPECT_THAT(on.pending_checks_text(), ::testing::StartsWith("Checking invariants: 5,"));
+  EXPECT_THAT(on.pending_checks_text(), ::testing::StartsWith("Checking invariants: 4,"));
+  const std::size_t left = on.interpreter().steps_to_look_at();
   on.advance_checks(256);
-  EXPECT_EQ(on.interpreter().steps_to_look_at(), on.position() - 256);
+  EXPECT_EQ(on.interpreter().steps_to_look_at(), left - 256);
   on.type("back 500|crash n1");
   script::Interpreter at_once(on.timeline());
   at_once.report(false);

@@ -6,6 +6,7 @@
 #include "script/console/debugger/exercise_source.h"
 #include "script/console/debugger/history_scan.h"
 #include "script/console/show/program_tracer.h"
+#include "trace/event_index.h"
 
 namespace orrery::script {
 
@@ -49,6 +50,8 @@ void DebuggedRun::adopt(sim::Timeline timeline, DebuggerSetup setup) {
   breakpoints_.replace_all(std::move(setup.breakpoints));
   pins_.replace_all(std::move(setup.pins));
   monitor_ = InvariantMonitor(std::move(setup.invariants), std::move(setup.violations));
+  events_ = {};
+  kept_steps_ = {};
   on_cursor_moved();
 }
 
@@ -74,6 +77,11 @@ ProgramTracer& DebuggedRun::tracer() const {
   return *tracer_;
 }
 
+const std::shared_ptr<trace::EventIndex>& DebuggedRun::events() const {
+  if (!events_.index) events_.index = std::make_shared<trace::EventIndex>();
+  return events_.index;
+}
+
 Result<void> DebuggedRun::reconfigure(const sim::WorldConfig& config) {
   sim::Timeline replayed(config);
   for (sim::BranchId no = 0; no < timeline_.branches().size(); ++no) {
@@ -87,6 +95,8 @@ Result<void> DebuggedRun::reconfigure(const sim::WorldConfig& config) {
   edition_ = ++timelines_;
   monitor_.log() = {};
   monitor_.server_log() = {};
+  events_ = {};
+  kept_steps_ = {};
   return {};
 }
 
@@ -115,6 +125,19 @@ void DebuggedRun::revive_faults(const std::vector<BranchOrigin>& origins) {
   conditions_.follow_cursor(timeline_);
 }
 
+void DebuggedRun::keep_readers(const sim::Timeline& edited, InvariantMonitor old) {
+  kept_steps_ = narration::kept_steps(timeline_, edited);
+  if (kept_steps_.count == 0) {
+    events_ = {};
+    return;
+  }
+  monitor_.log() = std::move(old.log());
+  monitor_.log().move_to(edited, kept_steps_);
+  monitor_.server_log() = std::move(old.server_log());
+  monitor_.server_log().move_to(edited, kept_steps_);
+  if (events_.index) events_.index->move_to(edited, kept_steps_);
+}
+
 void DebuggedRun::continue_as(sim::Timeline timeline, const std::vector<BranchOrigin>& origins) {
   std::vector<UserViolation> violations;
   for (sim::BranchId no = 0; no < origins.size(); ++no) {
@@ -122,7 +145,8 @@ void DebuggedRun::continue_as(sim::Timeline timeline, const std::vector<BranchOr
     for (const UserViolation& one : run.monitor_.violations_on(run.timeline_, origins[no].branch))
       violations.emplace_back(one).place = one.place.moved_to(timeline, no);
   }
-  monitor_ = InvariantMonitor(origins[timeline.branch()].run->invariants(), std::move(violations));
+  InvariantMonitor monitor(origins[timeline.branch()].run->invariants(), std::move(violations));
+  keep_readers(timeline, std::exchange(monitor_, std::move(monitor)));
   take_faults(timeline, origins);
   timeline_ = std::move(timeline);
   edition_ = ++timelines_;

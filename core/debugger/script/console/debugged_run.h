@@ -27,6 +27,10 @@ namespace orrery::debugger {
 class SourceFile;
 }  // namespace orrery::debugger
 
+namespace orrery::trace {
+class EventIndex;
+}  // namespace orrery::trace
+
 namespace orrery::script {
 
 // What the user has set up on a run, apart from its steps.
@@ -76,6 +80,8 @@ class DebuggedRun {
   // Identifies the timeline. Unlike timelines(), it takes its old value again when an edit is undone.
   std::uint64_t edition() const { return edition_; }
   void set_edition(std::uint64_t edition) { edition_ = edition; }
+  // What the last new timeline has kept of the one before it. Only an edit keeps any steps.
+  const narration::KeptSteps& kept_steps() const { return kept_steps_; }
 
   // -- what is attached to the timeline
   BreakpointSet& breakpoint_set() { return breakpoints_; }
@@ -112,6 +118,8 @@ class DebuggedRun {
   std::size_t steps_to_look_at() const { return monitor_.log().steps_to_look_at(timeline_); }
   // Checks those steps in advance. Returns false if the user has canceled.
   bool check_invariants() { return monitor_.log().catch_up(timeline_, progress_callback()); }
+  // The index of requests and events, which is never null. It has read only as far as it was asked to.
+  const std::shared_ptr<trace::EventIndex>& events() const;
 
   // -- the user's own code
   // Sets the launcher of the external programs that act as members (cluster --program).
@@ -145,7 +153,21 @@ class DebuggedRun {
   void on_cursor_moved();
 
  private:
+  // A copy of a run may go its own way, and its index would be costly to copy. So it begins without one.
+  struct OwnEvents {
+    OwnEvents() = default;
+    OwnEvents(const OwnEvents& /*other*/) {}
+    OwnEvents(OwnEvents&& other) noexcept = default;
+    OwnEvents& operator=(const OwnEvents& other) { return *this = OwnEvents(other); }
+    OwnEvents& operator=(OwnEvents&& other) noexcept = default;
+    ~OwnEvents() = default;
+
+    std::shared_ptr<trace::EventIndex> index;
+  };
+
   void show_student_file();
+  // Moves what has been read of the run to the timeline that replaces its own, and from `old` to the new monitor.
+  void keep_readers(const sim::Timeline& edited, InvariantMonitor old);
   void take_faults(const sim::Timeline& timeline, const std::vector<BranchOrigin>& origins);
 
   sim::Timeline timeline_;
@@ -156,6 +178,8 @@ class DebuggedRun {
   PinSet pins_;
   MarkSet marks_;
   InvariantMonitor monitor_;
+  mutable OwnEvents events_;
+  narration::KeptSteps kept_steps_;
   Conditions conditions_;
   LiveBranch live_;
   LastRequest last_request_;

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
+#include <string_view>
 #include <utility>
 
-#include "sim/branches.h"
 #include "sim/checkpoint_spacing.h"
-#include "sim/invariants/checked_step.h"
 #include "sim/invariants/quiescence_check.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"
@@ -15,125 +15,157 @@ namespace orrery::script {
 
 namespace {
 
-// Checkpoints are kept at the last position queried, at this interval near it, and more sparsely farther away.
+// Checkpoints are kept at this interval near the cursor, and more sparsely farther away.
 constexpr std::size_t kEvery = 128;
 
 // The distant checkpoints are thinned at this interval.
 constexpr std::size_t kThinEvery = 8 * kEvery;
 
-bool is_needed(std::size_t at, std::size_t focus, std::size_t length) {
-  const std::size_t distance = std::max(at, focus) - std::min(at, focus);
-  return at % sim::checkpoint_interval(distance, length, kEvery) == 0;
-}
-
-// A replayed world duplicates all of the run's data. In a long run, it is exchanged for the timeline's equal
-// checkpoint wherever there is one.
-void share_memory(const sim::Timeline& timeline, std::size_t at, sim::World& world) {
-  constexpr std::size_t kLongRun = 16 * sim::kDistantInterval;
-  if (at < kLongRun || at > timeline.position()) return;
+bool is_needed(const sim::Timeline& timeline, std::size_t at) {
+  const std::size_t cursor = timeline.position();
+  const std::size_t distance = std::max(at, cursor) - std::min(at, cursor);
   const std::size_t length = timeline.branches()[timeline.branch()].length();
-  const std::size_t interval =
-      sim::checkpoint_interval(timeline.position() - at, length, sim::kDistantInterval);
-  if (at % std::max(interval, kLongRun) == 0) world = sim::Timeline(timeline).world_at(at);
+  return at % sim::checkpoint_interval(distance, length, kEvery) == 0;
 }
 
 }  // namespace
 
-// Checkpoints from other branches are invalid here, but those after the cursor on this branch stay valid.
-std::map<std::size_t, ViolationLog::State>::const_iterator ViolationLog::nearest(
-    const sim::Timeline& timeline, std::size_t position) const {
-  const std::size_t common =
-      std::min(sim::common_past(timeline, branch_, timeline.branch()), position);
-  const auto after = states_.upper_bound(common);
-  return after == states_.begin() ? states_.end() : std::prev(after);
+ViolationLog::ViolationLog() : RunReader(Needs::Nothing) {}
+ViolationLog::ViolationLog(const ViolationLog& other) = default;
+ViolationLog::ViolationLog(ViolationLog&& other) noexcept = default;
+ViolationLog& ViolationLog::operator=(const ViolationLog& other) = default;
+ViolationLog& ViolationLog::operator=(ViolationLog&& other) noexcept = default;
+ViolationLog::~ViolationLog() = default;
+
+std::size_t ViolationLog::restart_point(std::size_t position) const {
+  const auto later = checkpoints_.upper_bound(position);
+  return later == checkpoints_.begin() ? 0 : std::prev(later)->first;
 }
 
-std::size_t ViolationLog::steps_to_look_at(const sim::Timeline& timeline) const {
-  const auto from = nearest(timeline, timeline.position());
-  return timeline.position() - (from == states_.end() ? 0 : from->first);
+result::RunWitness ViolationLog::witness_at_checkpoint(std::size_t position) const {
+  return position == 0 ? result::RunWitness() : *checkpoints_.at(position);
 }
 
-void ViolationLog::enter_branch(const sim::Timeline& timeline) {
-  if (states_.empty()) {
-    states_.emplace(0, State{.world = sim::World(timeline.config()), .checks = {}, .found = {}});
-  }
-  if (branch_ != timeline.branch()) {
-    states_.erase(states_.upper_bound(sim::common_past(timeline, branch_, timeline.branch())),
-                  states_.end());
-    branch_ = timeline.branch();
-  }
+void ViolationLog::forget_after(std::size_t position, const sim::World& /*world*/) {
+  checkpoints_.erase(checkpoints_.upper_bound(position), checkpoints_.end());
+  witness_ = witness_at_checkpoint(position);
+  if (past_ && past_->position > position) past_.reset();
 }
 
-void ViolationLog::thin(std::size_t focus, std::size_t length) {
-  std::erase_if(states_, [&](const auto& one) {
-    return one.first != last_walk_position_ && !is_needed(one.first, focus, length);
-  });
+void ViolationLog::before_step(const sim::World& world, const sim::Action& action) {
+  witness_.before_step(world, action);
+}
+
+void ViolationLog::read(const narration::ReadStep& step) {
+  witness_.after_step(step.after, step.action);
+  keep_checkpoint(step.timeline, step.position, witness_);
+}
+
+void ViolationLog::keep_checkpoint(const sim::Timeline& timeline, std::size_t position,
+                                   const result::RunWitness& witness) {
+  if (position % kEvery != 0) return;
+  if (is_needed(timeline, position) && !checkpoints_.contains(position))
+    checkpoints_.emplace(position, std::make_shared<const result::RunWitness>(witness));
+  if (position % kThinEvery == 0)
+    std::erase_if(checkpoints_, [&](const auto& one) { return !is_needed(timeline, one.first); });
+}
+
+// `compaction --batch-limit` on another branch can give the timeline other settings than the witness's run had.
+void ViolationLog::take_over(const sim::Timeline& timeline, const sim::World& world,
+                             const result::RunWitness& witness) {
+  const auto position = static_cast<std::size_t>(world.steps());
+  enter_branch(timeline);
+  if (position <= steps() || world.config() != timeline.config()) return;
+  witness_ = witness;
+  skip_to(position);
+  keep_checkpoint(timeline, position, witness_);
 }
 
 void ViolationLog::take_checks(const sim::Timeline& timeline, const sim::World& world,
                                const result::RunWitness& witness) {
-  const auto at = static_cast<std::size_t>(world.steps());
-  if (at % kEvery != 0) return;
-  enter_branch(timeline);
-  if (!states_.contains(at))
-    states_.emplace(at, State{world, witness.checks(), witness.findings()});
-  if (at % kThinEvery == 0) thin(timeline.position(), timeline.branches()[branch_].length());
+  if (world.steps() % kEvery == 0) take_over(timeline, world, witness);
 }
 
-const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std::size_t position) {
-  enter_branch(timeline);
-  const auto from = nearest(timeline, position);
-  std::size_t at = from->first;
-  if (at == position) return from->second;
-  State state = from->second;
-  if (last_walk_position_ % kEvery != 0) states_.erase(last_walk_position_);
-  const std::size_t length = timeline.branches()[branch_].length();
-  bool should_thin = false;
+std::size_t ViolationLog::nearest_state(const sim::Timeline& timeline, std::size_t position) const {
+  const std::size_t common = steps_on(timeline);
+  if (common < steps()) position = std::min(position, restart_point(common));
+  if (position >= steps()) return steps();
+  const std::size_t checkpoint = restart_point(position);
+  return past_ && past_->position <= position ? std::max(past_->position, checkpoint) : checkpoint;
+}
+
+const result::RunWitness& ViolationLog::walk(const sim::Timeline& timeline, std::size_t position,
+                                             Others others) {
+  follow_to(timeline, position, {}, others);
+  if (position == steps()) return witness_;
+  const std::size_t from = nearest_state(timeline, position);
+  if (!past_ || past_->position != from)
+    past_ = {from, narration::recorded_world(timeline, from), witness_at_checkpoint(from)};
+  auto& [at, world, witness] = *past_;
   while (at < position) {
-    invariants::CheckedStep step{
-        .before = invariants::PreviousState(state.world, timeline.action_before(at + 1))};
-    sim::walk_on(timeline, at, state.world);
-    ++at;
-    // Scripts count a panic only while the member is down, so violations() takes panics from the current state.
-    invariants::finish_step(state.checks, step, state.world);
-    for (Violation& one : step.violations) {
-      state.found.push_back({at, std::move(one)});
-    }
-    if (at % kEvery == 0 && is_needed(at, position, length)) {
-      share_memory(timeline, at, state.world);
-      states_.insert_or_assign(at, state);
-    }
-    should_thin = should_thin || at % kThinEvery == 0;
+    const sim::Action action = timeline.action_before(at + 1);
+    witness.before_step(world, action);
+    sim::walk_on(timeline, at++, world);
+    witness.after_step(world, action);
+    keep_checkpoint(timeline, at, witness);
   }
-  if (should_thin) thin(position, length);
-  last_walk_position_ = at;
-  return states_.insert_or_assign(at, std::move(state)).first->second;
+  return witness;
+}
+
+std::size_t ViolationLog::steps_to_look_at(const sim::Timeline& timeline) const {
+  return timeline.position() - nearest_state(timeline, timeline.position());
+}
+
+bool ViolationLog::approach_cursor(const sim::Timeline& timeline, std::size_t max_steps,
+                                   Others others) {
+  const std::size_t before = steps_to_look_at(timeline);
+  const std::size_t left = before - std::min(before, max_steps);
+  walk(timeline, timeline.position() - left, others);
+  return left == 0;
 }
 
 bool ViolationLog::catch_up(const sim::Timeline& timeline,
                             const ProgressCallback& progress_callback) {
   const std::size_t end = timeline.position();
-  for (std::size_t at = end - steps_to_look_at(timeline) + kThinEvery; at < end; at += kThinEvery) {
-    if (!progress_callback.lasts(at, end)) return false;
-    walk(timeline, at);
+  for (std::size_t left = steps_to_look_at(timeline); left > kThinEvery; left -= kThinEvery) {
+    if (!progress_callback.lasts(end - left + kThinEvery, end)) return false;
+    approach_cursor(timeline, kThinEvery);
   }
   return true;
 }
 
+Sequence<Finding> ViolationLog::findings(const sim::Timeline& timeline, std::size_t position) {
+  follow_to(timeline, position);
+  Sequence<Finding> out = witness_.findings();
+  const auto later = std::ranges::upper_bound(out, position, {}, &Finding::position);
+  out.truncate(static_cast<std::size_t>(later - out.begin()));
+  return out;
+}
+
+std::vector<Finding> ViolationLog::first_findings(const sim::Timeline& timeline) const {
+  const std::size_t end = steps_on(timeline);
+  std::set<std::string_view> seen;
+  std::vector<Finding> out;
+  for (const Finding& one : witness_.findings()) {
+    if (one.position <= end && seen.insert(one.what.invariant).second) out.push_back(one);
+  }
+  return out;
+}
+
 Report ViolationLog::report(const sim::Timeline& timeline, bool at_rest) {
-  const State& state = walk(timeline, timeline.position());
-  Report out{.steps = state.found, .standing = state.checks.standing(state.world), .at_rest = {}};
-  out.settled =
-      at_rest && invariants::are_all_up(state.world) && !invariants::why_unsettled(state.world);
+  const result::RunWitness& seen = walk(timeline, timeline.position());
+  const sim::World& world = timeline.world();
+  Report out{.steps = seen.findings(), .standing = seen.checks().standing(world), .at_rest = {}};
+  out.settled = at_rest && invariants::are_all_up(world) && !invariants::why_unsettled(world);
   if (!out.settled) return out;
-  out.at_rest = invariants::state_violations(state.world);
-  for (Violation& one :
-       state.checks.run_violations(state.world, invariants::judged_from(state.world))) {
+  out.at_rest = invariants::state_violations(world);
+  for (Violation& one : seen.checks().run_violations(world, invariants::judged_from(world))) {
     out.at_rest.push_back(std::move(one));
   }
   return out;
 }
 
+// Scripts count a panic only while the member is down, so panics are taken from the current state.
 Violations ViolationLog::violations(const sim::Timeline& timeline) {
   const Report found = report(timeline, true);
   Violations out;

@@ -224,6 +224,7 @@ bool LinePlayer::play(UserLine& line, const ProgressCallback& progress) {
   if (line.kind == UserLine::Kind::Look && script::arguments_of(command->body, "print") == nullptr)
     return true;
   attach(progress);
+  if (line.kind == UserLine::Kind::Check) give_checks_to(run_);
   script::Outcome outcome = play_line(run_, line, *command, script::to_text(command->body));
   if (holds_alternative<script::RestoreSnapshot>(outcome.demand)) {
     outcome = with_own_snapshot(run_, std::move(outcome));

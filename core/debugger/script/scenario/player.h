@@ -58,6 +58,10 @@ class LinePlayer {
   const script::Interpreter& run() const { return run_; }
   const sim::World& world() const { return run_.world(); }
   const result::RunWitness& witness() const { return witness_; }
+  // Spares that run its own check of the steps. requires: its current branch begins with the player's steps
+  void give_checks_to(const script::Interpreter& run) const {
+    run.monitor().log().take_over(run.timeline(), world(), witness_);
+  }
   std::size_t position() const { return run_.timeline().position(); }
 
  private:

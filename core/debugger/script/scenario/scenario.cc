@@ -300,7 +300,9 @@ bool EditableScenario::follow_all(const script::Interpreter& run,
 }
 
 WitnessedRun EditableScenario::witnessed(const script::Interpreter& run) const {
-  WitnessedRun out{witness_.world(), witness_.witness(),
+  script::ViolationLog& log = run.monitor().log();
+  log.follow(run.timeline());
+  WitnessedRun out{log.last_world(run.timeline()), log.witness(),
                    run.conditions().fired(run.timeline(), SIZE_MAX),
                    run.monitor().violations_on(run.timeline(), run.timeline().branch())};
   // One that was stated on another branch has not been checked on this one.

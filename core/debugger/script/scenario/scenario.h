@@ -18,7 +18,6 @@
 
 #include "script/runs/saved_run.h"
 #include "script/scenario/branch_rebuilding.h"
-#include "script/scenario/branch_witness.h"
 #include "script/scenario/line_list.h"
 #include "script/scenario/line_result.h"
 #include "script/scenario/player.h"
@@ -43,10 +42,10 @@ class EditableScenario {
   // Why the lines cannot be edited; empty if they can.
   const std::string& refusal() const { return refusal_; }
   // Looks at up to `max_steps` more steps for the results. Returns true when it has seen the whole branch.
-  bool witness(const script::Interpreter& run, std::size_t max_steps) {
-    return witness_.advance(run, max_steps);
+  bool witness(const script::Interpreter& run, std::size_t max_steps) const {
+    return run.monitor().log().follow(run.timeline(), max_steps);
   }
-  // requires: witness() has returned true
+  // Looks at the steps that witness() has left. The result is valid until the run changes.
   WitnessedRun witnessed(const script::Interpreter& run) const;
   // The line's result before the last edit, if that has changed it.
   std::optional<std::string> earlier_result(const UserLine& line, const LineResult& now) const;
@@ -147,7 +146,6 @@ class EditableScenario {
   std::uint64_t next_id_ = 1;
   std::uint64_t changes_ = 0;
   std::string refusal_;
-  BranchWitness witness_;
   WaitEvents waits_;
   std::uint64_t timeline_of_waits_ = 0;  // the interpreter's count of timelines
 };

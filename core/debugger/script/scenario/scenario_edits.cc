@@ -88,7 +88,7 @@ Result<UserLines> EditableScenario::exact_lines_of(const script::Interpreter& ru
   if (!exact) return fail(exact.error());
   give_ids(exact->lines);
   // The player has seen every step, which spares witness() a replay of its own.
-  if (branch == branch_) witness_ = {branch, exact->player};
+  if (branch == branch_) exact->player.give_checks_to(run);
   return std::move(exact->lines);
 }
 
@@ -134,9 +134,9 @@ Result<EditableScenario::ReplayedBranches> EditableScenario::replay(
 
 void EditableScenario::take_replayed(script::Interpreter& run, ReplayedBranches replayed) {
   const LinePlayer& player = replayed.at(branch_).player;
-  witness_ = {branch_, player};
   if (branch_ == 0 && player.run().timeline().config() == run.timeline().config())
     run.monitor().log() = player.run().monitor().log();
+  player.give_checks_to(run);
   const std::string cluster = cluster_in(replayed.at(branch_).lines).text;
   for (auto& [no, one] : replayed) {
     BranchLines& listed = branches_[no];

@@ -218,7 +218,7 @@ bool EditableScenario::restore(script::Interpreter& run,
   has_own_spelling_ = !players.empty();
   run.revive_faults(origins);
   if (const auto current = players.find(run.timeline().branch()); current != players.end())
-    witness_ = {current->first, current->second};
+    current->second.give_checks_to(run);
   enter_branch(run);
   return fits;
 }

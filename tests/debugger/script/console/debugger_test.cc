@@ -133,7 +133,7 @@ TEST(Debugger, TheSearchCommandMatchesFaultsMessagesErrorsAndLogLinesOnTheWholeB
   EXPECT_TRUE(has(console.run("search fault"), "fault    crash n2"));
   EXPECT_TRUE(has(console.run("search FUTURE revision"), "error    c1 get a --rev=99"));
   EXPECT_TRUE(has(console.run("search became leader"), "log      n3 info"));
-  const SearchResult votes = search_steps(console.interpreter.timeline(), "msgvote", 1);
+  const SearchResult votes = search_steps(console.interpreter, "msgvote", 1);
   EXPECT_EQ(votes.matches.size(), 1U);
   EXPECT_GT(votes.total, 1U);
   EXPECT_TRUE(has(console.notes("search no such text"), "nothing on this branch"));

@@ -176,7 +176,7 @@ Result<void> has_search_text(const Arguments& arguments) {
 Result<void> search_text(Interpreter& on, const Arguments& arguments) {
   constexpr std::size_t kShown = 100;
   const std::string query(trimmed(arguments.text("TEXT")));
-  const SearchResult found = search_steps(on.timeline(), query, kShown, on.progress_callback());
+  const SearchResult found = search_steps(on, query, kShown, on.progress_callback());
   if (!on.progress_callback().lasts(0, 0)) return on.stopped();
   for (const SearchMatch& one : found.matches) {
     on.print(text("{:>6} {}  {:<7}  {}", one.position, clock_text(one.when), to_text(one.kind),

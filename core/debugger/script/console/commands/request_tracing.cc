@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <ranges>
+#include <span>
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
@@ -19,20 +20,20 @@ namespace orrery::script {
 namespace {
 
 // Without a name, this is the latest request that a user made, as opposed to a program or the cluster itself.
-Result<trace::RequestNumber> request_named(const trace::EventIndex& index,
-                                           const std::string& name) {
-  const std::vector<trace::TracedRequest>& all = index.requests().all();
+Result<trace::RequestNumber> request_named(const trace::RequestLog& log, const std::string& name,
+                                           std::size_t position) {
+  const auto all = std::span(log.all()).first(log.count(position));
   if (all.empty()) {
     return fail(Errc::InvalidState,
                 "no request has been sent up to this step; send one, as in `put hello world`");
   }
+  const trace::RequestNumber no = trace::request_number(name);
+  if (no >= 1 && no <= all.size()) return no;
   for (const trace::TracedRequest& one : all | std::views::reverse) {
     const bool is_users = one.client != 0 && !one.is_program;
     if (name.empty() ? is_users : one.watch_name == name) return one.no;
   }
   if (name.empty()) return all.back().no;
-  const trace::RequestNumber no = trace::request_number(name);
-  if (no >= 1 && no <= all.size()) return no;
   return fail(Errc::NotFound,
               text("there is no request or watch {}: the requests up to this step are r1 to r{}, "
                    "and `events request` lists them",
@@ -65,7 +66,7 @@ Result<void> list_events(Interpreter& on, const Arguments& arguments) {
       trace::EventFilter::parse(arguments.has("TEXT") ? arguments.text("TEXT") : "request");
   if (!filter) return fail(filter.error());
   const std::size_t position = on.timeline().position();
-  trace::EventIndex index;
+  trace::EventIndex& index = *on.events();
   if (!index.follow_to(on.timeline(), position, on.progress_callback())) return on.stopped();
   const std::vector<std::size_t> found = filter->matches(index, position);
   for (std::size_t i = found.size() - std::min(found.size(), kShown); i < found.size(); ++i) {
@@ -86,11 +87,11 @@ Result<void> decode_event(Interpreter& on, const Arguments& arguments) {
         Errc::InvalidArgument,
         text("expected a step number from 1 to {}, the last step of this timeline branch", length));
   }
-  trace::EventIndex index;
+  trace::EventIndex& index = *on.events();
   if (!index.follow_to(on.timeline(), step, on.progress_callback())) return on.stopped();
   for (std::size_t i = index.count(step - 1); i < index.count(step); ++i) {
     for (const trace::EventField& field :
-         trace::fields_of(index, index.events()[i], on.timeline())) {
+         trace::fields_of(index, index.events()[i], on.timeline(), step)) {
       on.print(text("{}{}:{}", std::string(static_cast<std::size_t>(field.depth) * 2, ' '),
                     field.name, field.value.empty() ? "" : " " + field.value));
     }
@@ -158,11 +159,13 @@ constexpr std::array kTracingCommands{
 
 Result<trace::TracedRequest> find_request(Interpreter& on, const std::string& name,
                                           std::size_t position) {
-  trace::EventIndex index;
+  trace::EventIndex& index = *on.events();
   if (!index.follow_to(on.timeline(), position, on.progress_callback())) return on.stopped();
-  const auto no = request_named(index, name);
+  const auto no = request_named(index.requests(), name, position);
   if (!no) return fail(no.error());
-  return index.requests().at(*no);
+  trace::TracedRequest out = index.requests().at(*no);
+  out.forget_after(position);
+  return out;
 }
 
 std::span<const CommandRow> tracing_commands() {

@@ -12,6 +12,8 @@
 
 namespace orrery::script {
 
+class DebuggedRun;
+
 struct SearchMatch {
   enum class Kind : std::uint8_t { Step, Message, Fault, Error, Log };
   std::size_t position = 0;  // after the step
@@ -29,7 +31,7 @@ struct SearchResult {
 
 // Ignores case, and also searches the steps after the cursor. A kind's name ("fault", "error") finds everything of
 // that kind. If `progress` cancels the search, the result covers the steps searched so far.
-SearchResult search_steps(const sim::Timeline& timeline, std::string_view query,
+SearchResult search_steps(const DebuggedRun& run, std::string_view query,
                           std::size_t max_matches = 200, const ProgressCallback& progress = {});
 
 }  // namespace orrery::script

@@ -8,9 +8,7 @@
 #include "script/console/show/program_log.h"
 #include "script/console/show/server_log_messages.h"
 #include "script/console/show/world_terms.h"
-#include "sim/branches.h"
 #include "sim/invariants/member_invariants.h"
-#include "sim/replay.h"
 
 namespace orrery::script {
 namespace {
@@ -56,12 +54,6 @@ std::string logged_duration(Nanos duration) {
   if (out.back() == '.') out.pop_back();
   return out + "s";
 }
-
-// What a member's loops were waiting for before a step.
-struct LoopState {
-  Nanos read_retry_at;  // 0 unless the read loop waits for a read index
-  Index slow_entry;     // the last one that the apply loop has traced
-};
 
 LoopState loop_state(const server::Member& member) {
   LoopState out;
@@ -234,14 +226,13 @@ class StepLogger {
   std::vector<ServerLogLine>& lines_;
 };
 
-// Performs the step that leads to `position`, and logs the warnings of the goroutine that took it.
-void walk_and_warn(const sim::Timeline& timeline, std::size_t position, sim::World& world,
-                   std::vector<ServerLogLine>& lines) {
-  const sim::Action action = timeline.action_before(position);
-  const auto* step = get_if<sim::RunLane>(&action);
-  const LoopState was = step == nullptr ? LoopState{} : loop_state(world.member(step->member));
-  sim::walk_on(timeline, position - 1, world);
+// Logs the warnings of the goroutine that took the step. `was` is its member's state before it.
+void warn_of_step(const narration::ReadStep& taken, const LoopState& was,
+                  std::vector<ServerLogLine>& lines) {
+  const auto* step = get_if<sim::RunLane>(&taken.action);
   if (step == nullptr) return;
+  const sim::World& world = taken.after;
+  const std::size_t position = taken.position;
   const server::Member& member = world.member(step->member);
   if (!member.up() || member.program() != nullptr) return;
   StepLogger logger(member,
@@ -276,45 +267,47 @@ Nanos slow_wal_fsync(const server::Member& member) {
 
 // differs: etcd never calls a leader's first heartbeat late. Orrery measures it from the election, since scripts often
 //          stall a leader right after that.
-Nanos ServerLog::heartbeat_gap(std::uint32_t from, NodeId to, Term term) {
+Nanos ServerLog::heartbeat_gap(const sim::World& world, std::size_t position, std::uint32_t from,
+                               NodeId to, Term term) {
   std::vector<SentHeartbeat>& sent = heartbeats_[{from, to}];
-  const Nanos clock = world_->clock_of(from);
+  const Nanos clock = world.clock_of(from);
   const bool follows = !sent.empty() && sent.back().term == term;
-  const Nanos last = follows ? sent.back().clock : world_->member(from).running().leader_since;
+  const Nanos last = follows ? sent.back().clock : world.member(from).running().leader_since;
   const Nanos gap = clock - last.value();
-  sent.push_back({.position = position_, .clock = clock, .term = term});
+  sent.push_back({.position = position, .clock = clock, .term = term});
   return gap;
 }
 
-void ServerLog::observe(const sim::Action* action) {
+void ServerLog::observe(const sim::World& world, std::size_t position, const sim::Action* action) {
   const auto* lane = action == nullptr ? nullptr : get_if<sim::RunLane>(action);
   const bool runs_snapshot_lane = lane != nullptr && lane->lane.kind == server::LaneKind::Snapshot;
-  members_.resize(world_->member_count());
-  for (std::uint32_t no = 1; no <= world_->member_count(); ++no) {
-    const server::Member& member = world_->member(no);
+  members_.resize(world.member_count());
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Member& member = world.member(no);
     const MemberState was = std::exchange(members_[no - 1], logged_state(member));
     // An fsync takes as long as it did when it began, even if the disk is repaired meanwhile.
     if (was.wal_fsync != Nanos(0) && is_syncing_wal(member))
       members_[no - 1].wal_fsync = was.wal_fsync;
     if (member.program() != nullptr) {
       add_program_lines(member, was.status == server::Status::Running, action,
-                        {.position = position_, .when = world_->now(), .member = no, .text = {}},
+                        {.position = position, .when = world.now(), .member = no, .text = {}},
                         lines_);
       continue;
     }
     for (std::string& message : failed_assertions(was.asserted, member)) {
-      failed_assertions_.push_back({.position = position_,
-                                    .when = world_->now(),
+      failed_assertions_.push_back({.position = position,
+                                    .when = world.now(),
                                     .member = no,
                                     .level = LogLevel::Panic,
                                     .text = std::move(message)});
     }
-    StepLogger logger(
-        member, {.position = position_, .when = world_->now(), .member = no, .text = {}}, lines_);
+    StepLogger logger(member, {.position = position, .when = world.now(), .member = no, .text = {}},
+                      lines_);
     logger.changes(was, members_[no - 1], runs_snapshot_lane);
     if (!member.up() || !members_[no - 1].heartbeats_to.empty()) continue;
     for (const NodeId to : was.heartbeats_to) {
-      logger.heartbeat(to, heartbeat_gap(no, to, was.term), world_->config().settings.raft.tick);
+      logger.heartbeat(to, heartbeat_gap(world, position, no, to, was.term),
+                       world.config().settings.raft.tick);
     }
   }
   for (std::size_t i = words_.size(); i < lines_.size(); ++i)
@@ -322,37 +315,29 @@ void ServerLog::observe(const sim::Action* action) {
 }
 
 bool ServerLog::catch_up(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
-  return replay_to(timeline, timeline.position(), progress_callback);
+  return follow_to(timeline, timeline.position(), progress_callback);
 }
 
-bool ServerLog::replay_to(const sim::Timeline& timeline, std::size_t end,
-                          const ProgressCallback& progress_callback) {
-  const std::size_t shared = world_ ? sim::common_past(timeline, branch_, timeline.branch()) : 0;
-  branch_ = timeline.branch();
-  if (!world_ || shared < position_) {
-    position_ = shared;
-    const auto is_later = [&](const ServerLogLine& line) { return line.position > shared; };
-    std::erase_if(lines_, is_later);
-    std::erase_if(failed_assertions_, is_later);
-    words_.resize(lines_.size());
-    for (auto& [link, sent] : heartbeats_) {
-      std::erase_if(sent, [&](const SentHeartbeat& one) { return one.position > shared; });
-    }
-    const bool is_new = !world_;
-    world_ = sim::Timeline(timeline).world_at(shared);
-    members_.clear();
-    if (is_new) observe(nullptr);
-    for (auto no = static_cast<std::uint32_t>(members_.size()); no < world_->member_count(); ++no) {
-      members_.push_back(logged_state(world_->member(no + 1)));
-    }
-  }
-  while (position_ < end) {
-    if (!progress_callback.lasts(position_, end)) return false;
-    walk_and_warn(timeline, ++position_, *world_, lines_);
-    const sim::Action action = timeline.action_before(position_);
-    observe(&action);
-  }
-  return true;
+void ServerLog::forget_after(std::size_t position, const sim::World& world) {
+  if (members_.empty()) return observe(world, position, nullptr);
+  const auto is_later = [&](const auto& one) { return one.position > position; };
+  std::erase_if(lines_, is_later);
+  std::erase_if(failed_assertions_, is_later);
+  words_.resize(lines_.size());
+  for (auto& [link, sent] : heartbeats_) std::erase_if(sent, is_later);
+  members_.clear();
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no)
+    members_.push_back(logged_state(world.member(no)));
+}
+
+void ServerLog::before_step(const sim::World& world, const sim::Action& action) {
+  if (const auto* run = get_if<sim::RunLane>(&action))
+    loops_ = loop_state(world.member(run->member));
+}
+
+void ServerLog::read(const narration::ReadStep& step) {
+  warn_of_step(step, loops_, lines_);
+  observe(step.after, step.position, &step.action);
 }
 
 std::vector<ServerLogLine> ServerLog::lines(const sim::Timeline& timeline, std::uint32_t member) {
@@ -367,7 +352,7 @@ std::vector<ServerLogLine> ServerLog::lines(const sim::Timeline& timeline, std::
 
 bool ServerLog::has_logged(const sim::Timeline& timeline, std::uint32_t member,
                            std::size_t position, const MessagePattern& pattern) {
-  replay_to(timeline, position, {});
+  follow_to(timeline, position);
   for (std::size_t i = 0; i < lines_.size() && lines_[i].position <= position; ++i) {
     if (lines_[i].member == member && pattern.matches(words_[i])) return true;
   }
@@ -377,7 +362,7 @@ bool ServerLog::has_logged(const sim::Timeline& timeline, std::uint32_t member,
 std::vector<std::string> ServerLog::assertions_failed_by(const sim::Timeline& timeline,
                                                          std::uint32_t member,
                                                          std::size_t position) {
-  replay_to(timeline, position, {});
+  follow_to(timeline, position);
   std::vector<std::string> out;
   for (const ServerLogLine& line : failed_assertions_) {
     if (line.member == member && line.position <= position) out.push_back(line.text);

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "base/progress_callback.h"
+#include "narration/run_reader.h"
 #include "script/console/show/etcd_assertions.h"
 #include "sim/timeline.h"
 
@@ -41,11 +42,20 @@ std::string_view to_text(ServerLogLine::Level level);
 // How long the WAL fsync that the member is waiting for takes in all; 0 unless it is waiting for a slow disk.
 Nanos slow_wal_fsync(const server::Member& member);
 
-// One ServerLog serves one timeline. It remembers what it has replayed, so asking after each step is cheap.
-class ServerLog {
+// What a member's loops were waiting for before a step.
+struct LoopState {
+  Nanos read_retry_at;  // 0 unless the read loop waits for a read index
+  Index slow_entry;     // the last one that the apply loop has traced
+};
+
+class ServerLog final : public narration::RunReader {
  public:
+  ServerLog() : RunReader(Needs::Nothing) {}
+
   // Returns the lines up to the cursor, of one member or (for 0) of all.
   std::vector<ServerLogLine> lines(const sim::Timeline& timeline, std::uint32_t member);
+  // Those of all the steps that have been read.
+  const std::vector<ServerLogLine>& lines_so_far() const { return lines_; }
   // These two look at the steps of the current branch up to `position`.
   bool has_logged(const sim::Timeline& timeline, std::uint32_t member, std::size_t position,
                   const MessagePattern& pattern);
@@ -79,15 +89,16 @@ class ServerLog {
     Term term;
   };
 
-  // Records a heartbeat, and returns the time since the previous one on that link in the same term (0 for the first).
-  Nanos heartbeat_gap(std::uint32_t from, NodeId to, Term term);
-  bool replay_to(const sim::Timeline& timeline, std::size_t end,
-                 const ProgressCallback& progress_callback);
-  void observe(const sim::Action* action);
+  void forget_after(std::size_t position, const sim::World& world) override;
+  void before_step(const sim::World& world, const sim::Action& action) override;
+  void read(const narration::ReadStep& step) override;
 
-  sim::BranchId branch_ = 0;
-  std::size_t position_ = 0;
-  std::optional<sim::World> world_;  // at position_
+  // Records a heartbeat, and returns the time since the previous one on that link in the same term (0 for the first).
+  Nanos heartbeat_gap(const sim::World& world, std::size_t position, std::uint32_t from, NodeId to,
+                      Term term);
+  void observe(const sim::World& world, std::size_t position, const sim::Action* action);
+
+  LoopState loops_;  // of the member that takes the step which is being read
   std::vector<MemberState> members_;
   std::vector<ServerLogLine> lines_;
   std::vector<std::string> words_;  // message_words() of each line

@@ -168,7 +168,7 @@ std::string txn_lines(const trace::TxnExplanation& txn) {
 std::string request_line(const trace::TracedRequest& request, std::size_t position,
                          const sim::World& world) {
   std::string client_label = request.client == 0 ? "" : text(" c{}", request.client);
-  if (!request.user.empty()) client_label += " as " + narration::shown(request.user);
+  if (!request.user_at(position).empty()) client_label += " as " + narration::shown(request.user);
   const std::string took =
       request.has_ended(position)
           ? text(" ({})", narration::time_text(request.ended - request.began.value()))

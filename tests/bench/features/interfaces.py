@@ -172,10 +172,49 @@ class Control(Interface):
                 raise Failure(f"{line}: {error.read().decode()}") from error
 
 
-INTERFACES: dict[str, type[Console | Window | Web | Control | Api]] = {
+class Subcommand(Interface):
+    """Each block is a process of its own. A first line such as `:share FILE` has its arguments, and the rest is its
+    input. Any other block is for the console."""
+
+    def __init__(self, programs: Programs, folder: Path) -> None:
+        self.program = programs.path("orrery")
+        self.folder = folder
+        self.seconds = 0.0
+        self.megabytes = 0.0
+
+    def send(self, lines: list[str]) -> None:
+        arguments, typed = (lines[0][1:].split(), lines[1:]) if lines[0].startswith(":") else (["console"], lines)
+        super().__init__([self.program, *arguments], self.folder)
+        assert self.process.stdout
+        writer = threading.Thread(target=self.write_and_close, args=["\n".join([*typed, ""])], daemon=True)
+        writer.start()
+        output = self.process.stdout.read()
+        writer.join()
+        _, status, usage = os.wait4(self.process.pid, 0)
+        self.process.returncode = os.waitstatus_to_exitcode(status)
+        self.seconds += usage.ru_utime + usage.ru_stime
+        self.megabytes = usage.ru_maxrss * 1024 / 1e6
+        if self.process.returncode != 0:
+            raise Failure(output.strip())
+
+    def write_and_close(self, text: str) -> None:
+        assert self.process.stdin
+        self.write(text)
+        with suppress(BrokenPipeError):
+            self.process.stdin.close()
+
+    def cpu_seconds(self) -> float:
+        return self.seconds
+
+    def peak_megabytes(self) -> float:
+        return self.megabytes
+
+
+INTERFACES: dict[str, type[Console | Window | Web | Control | Api | Subcommand]] = {
     "console": Console,
     "window": Window,
     "web": Web,
     "control": Control,
     "api": Api,
+    "subcommand": Subcommand,
 }

@@ -185,7 +185,7 @@ FEATURES = {
     "mark-edit": Feature("marks", (20, 200), lambda one: Case(EDIT, one.marked_puts()), DEBUGGERS),
     "mark-export": Feature("marks", (10, 100), lambda one: Case([":marks"], one.marked_puts()), ("window",)),
     "share": Feature("keys", (200, 2_000), share, SUBCOMMAND),
-    "lab": Feature("commands", (30, 300), lab, ("window", *SUBCOMMAND)),
+    "lab": Feature("commands", (30, 300), lab, SUBCOMMAND),
     "recording": Feature("requests", (100, 1_000), recorded_scenario, WITH_FILES),
     "margin": Feature("keys", (20, 200), margin, DEBUGGERS),
     "why": Feature("faults", (10, 100), lambda one: Case(["why leader"], [*one.faults(), "settle"]), DEBUGGERS),

@@ -1,6 +1,6 @@
 // Types lines into a real window for tests/bench/features/run. It reads them from standard input, and answers an empty
 // line with "done", or with the first error since the last one. `:open FILE` opens a file as the File menu does,
-// `:lab FOLDER` goes to a lab's first task, and `:marks` draws the marks as their export does.
+// and `:marks` draws the marks as their export does.
 #include <iostream>
 #include <string>
 #include <string_view>
@@ -20,14 +20,8 @@ namespace {
 // Returns the error, or an empty string.
 std::string type_line(MainWindow& window, Session& session, const std::string& line) {
   constexpr std::string_view kOpen = ":open ";
-  constexpr std::string_view kLab = ":lab ";
   if (line.starts_with(kOpen))
     return window.open(q(line.substr(kOpen.size()))) ? "" : "the file does not open";
-  if (line.starts_with(kLab)) {
-    if (!window.open(q(line.substr(kLab.size())))) return "the lab does not open";
-    while (session.lab_player().continue_lab()) QCoreApplication::processEvents();
-    return "";
-  }
   if (line == ":marks") {
     const auto files = session.files()
                            .share_marks("svg", course::SharedData::All)

@@ -41,7 +41,8 @@ struct Operand {
 };
 using Operands = std::vector<Operand>;
 
-// It has no step and no source position, because an edit of the scenario or a new release moves those.
+// It has no step and no source position, because an edit of the scenario or a new release moves those. An answer of
+// Why? counts among its own facts. trace/fact_identity.h gives the identity that holds in the whole run.
 struct FactId {
   std::string line =
       {};  // the label of the scenario's line during which it happened, if there is one

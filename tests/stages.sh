@@ -55,7 +55,7 @@ row meaning nightly - "300 generated scenarios give the same results in a script
   test_one_meaning
 row compared nightly - "in 500 generated runs, each comparison that a headline states agrees with the run, and its view draws it" \
   test_comparisons
-row marked nightly - "in 300 generated sessions with edits and branches, each mark keeps its picture or says what has changed" \
+row marked nightly - "in 300 generated sessions with edits and branches, each mark keeps its fact, caption and selection, or says that it is gone" \
   test_marked_sessions
 row indexed nightly - "in 200 generated sessions with edits and branches, the index has the violations, events and traces of a fresh replay" \
   test_read_sessions

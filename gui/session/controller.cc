@@ -142,6 +142,7 @@ bool Controller::perform(const std::string& line) {
   follower_.set_stepping(expected_move == script::CursorMove::Step);
   if (const auto taken = lab_player_.take_input(*command)) return *taken;
   lab_player_.before_command();
+  presenter_->prepare_for(*command);
   scenario_panels_->follow_run();
   const bool may_hold =
       expected_move == script::CursorMove::Step || expected_move == script::CursorMove::Continue;
@@ -229,6 +230,9 @@ void Controller::serve_demand(const script::Command& command, script::Outcome& o
 
 // Acting in the past keeps the old future on its branch, and the user needs to know how to get back to it.
 void Controller::announce_branch() {
+  if (presenter_->is_presenting())
+    return transcript_.note(
+        text("This runs on the branch {}. Page Up returns to the slide.", branch().name));
   transcript_.say(LineKind::Note,
                   text("You acted at an earlier step, which started the branch {}. Ctrl+Z "
                        "returns to the old one.",
@@ -238,6 +242,7 @@ void Controller::announce_branch() {
 bool Controller::change_run(const std::function<bool(const ProgressCallback& progress)>& edit) {
   stepper_.end_play();
   const PlaceBefore before = follower_.place();
+  presenter_->prepare_for_edit();
   become_busy();
   const bool is_done = edit(progress_callback());
   become_idle();

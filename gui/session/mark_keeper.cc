@@ -9,8 +9,10 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "gui/session/panel_action.h"
 #include "gui/session/presenter.h"
 #include "gui/session/scenario_panels.h"
+#include "script/console/debugger/mark_parts.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
@@ -21,11 +23,28 @@ namespace {
 constexpr std::size_t kLettersOfAMenuTitle = 60;
 
 std::vector<scene::Choice> actions_of_mark(const script::TimelineMark& mark) {
+  const bool is_hidden = script::hides_caption(mark.screen);
   return {{.icon = scene::Icon::Flag, .label = "Go to this mark", .command = "jump " + mark.name},
           {.label = "Change its title or note\u2026", .look = "marks edit " + mark.name},
+          {.label = is_hidden ? "Show its caption" : "Hide its caption",
+           .command = text("marks edit {} --caption={}", mark.name, is_hidden ? "show" : "hide")},
+          {.label = "Move it to what is on the screen", .command = "mark " + mark.name},
           {.icon = scene::Icon::Cross,
            .label = "Delete this mark",
            .command = "marks delete " + mark.name}};
+}
+
+// The name of the mark that a command jumps to, or whose row in the Scenario panel a view action chooses.
+std::string mark_meant_by(Controller& host, std::string_view action) {
+  const auto parsed = script::parse_command_text("", std::string(action));
+  if (const auto* jump = parsed ? script::arguments_of(parsed->body, "jump") : nullptr)
+    return jump->text("NAME");
+  const PanelAction chosen = parse_panel_action(action);
+  if (chosen.panel != kScenarioPanel || chosen.verb != "line") return {};
+  for (const scene::ScenarioRow& row : host.scenario_panels().lines_model().rows) {
+    if (text("@{}", row.id) == chosen.word("line")) return mark_name_in(row.text);
+  }
+  return {};
 }
 
 // Side by side needs the other run, which a mark does not keep.
@@ -34,6 +53,12 @@ bool is_markable(std::string_view panel) {
 }
 
 }  // namespace
+
+std::string mark_name_in(const std::string& line) {
+  const auto parsed = script::parse_command_text("", line);
+  const script::Arguments* mark = parsed ? script::arguments_of(parsed->body, "mark") : nullptr;
+  return mark == nullptr ? "" : script::mark_of(*mark, "", 0).name;
+}
 
 std::string MarkKeeper::view_to_mark(const std::vector<std::string>& shown,
                                      std::string_view touched) const {
@@ -58,11 +83,12 @@ bool MarkKeeper::rewrite(const std::string& name, const std::string& title,
 }
 
 void MarkKeeper::follow_mark(const script::Arguments& arguments, const std::string& unused_name) {
-  const script::TimelineMark typed = script::mark_of(arguments, "", host_.position());
+  script::TimelineMark typed = script::mark_of(arguments, "", host_.position());
+  script::hide_caption(typed.screen, false);
   script::MarkSet& marks = host_.session().interpreter().marks();
   const script::TimelineMark* made = marks.find(typed.name.empty() ? unused_name : typed.name);
   if (made == nullptr || !view_source_ || made->position != host_.position() ||
-      made->screen != script::MarkScreen())
+      typed.screen != script::MarkScreen() || !typed.lost.empty())
     return;
   script::TimelineMark mark = *made;
   const CursorNarration& headline = host_.cursor_narration();
@@ -71,13 +97,16 @@ void MarkKeeper::follow_mark(const script::Arguments& arguments, const std::stri
   if (!is_on_slide) view.detail = host_.detail();
   mark.screen = screen_of(view, headline, static_cast<std::size_t>(host_.base().steps()),
                           host_.timeline(), host_.branch_summary());
-  if (typed.name.empty() && mark.title.empty()) mark.title = headline.telling.sentence.text;
+  script::hide_caption(mark.screen, script::hides_caption(made->screen));
+  if ((typed.name.empty() && mark.title.empty()) || script::has_automatic_title(*made))
+    script::set_automatic_title(mark, headline.telling.sentence.text);
   marks.put(mark);
 }
 
 void MarkKeeper::show(const script::TimelineMark& mark) {
-  host_.narrator().show_mark(mark.screen);
-  shown_view_ = marked_view(mark.screen, host_.cursor_narration().evidence, host_.world());
+  const script::MarkScreen screen = screen_to_show(mark);
+  host_.narrator().show_mark(screen);
+  shown_view_ = marked_view(screen, host_.cursor_narration().evidence, host_.world());
   host_.select({});
   host_.select(shown_view_.selected);
   host_.view_members().hold(std::array{shown_view_.member, shown_view_.member});
@@ -113,6 +142,7 @@ void MarkKeeper::keep_answer() {
         .screen = screen_of(marked_view(asked, headline.evidence, there.world()), headline,
                             link.step - std::min<std::size_t>(link.step, 1), there,
                             host_.branch_summary())};
+    script::set_automatic_title(mark, title);
     if (&link == &answer.links.back()) {
       mark.note = trimmed(
           scene::with_quotes(text("{}\n{}\n{}", mark.note, answer.question.text, answer.sentence)));
@@ -134,6 +164,14 @@ std::vector<scene::Choice> MarkKeeper::choices() const {
   if (host_.interpreter().marks().empty()) return out;
   out.push_back({.icon = scene::Icon::Play, .label = "Present the marks", .look = "marks present"});
   out.push_back({.icon = scene::Icon::Copy, .label = "Export the marks", .more = export_choices()});
+  const auto has_notice = [](const script::TimelineMark& one) { return !one.changed.empty(); };
+  if (const auto count = std::ranges::count_if(host_.interpreter().marks().all(), has_notice)) {
+    out.push_back({.icon = scene::Icon::Check,
+                   .label = "Accept the edits of all marks",
+                   .then = text("Edits have changed {}.",
+                                scene::counted(static_cast<std::size_t>(count), "mark")),
+                   .command = "marks accept"});
+  }
   std::vector<scene::Choice> jumps;
   scene::Choice changes{.label = "Rename or delete a mark"};
   for (const script::TimelineMark& mark : host_.interpreter().marks().all()) {
@@ -152,10 +190,8 @@ std::vector<scene::Choice> MarkKeeper::choices() const {
 }
 
 std::vector<scene::Choice> MarkKeeper::choices_of(std::string_view command) const {
-  const auto parsed = script::parse_command_text("", std::string(command));
-  const script::Arguments* jump = parsed ? script::arguments_of(parsed->body, "jump") : nullptr;
   const script::TimelineMark* mark =
-      jump == nullptr ? nullptr : host_.interpreter().marks().find(jump->text("NAME"));
+      host_.interpreter().marks().find(mark_meant_by(host_, command));
   return mark == nullptr ? std::vector<scene::Choice>() : actions_of_mark(*mark);
 }
 

@@ -24,6 +24,9 @@ inline bool is_mark_action(std::string_view action) {
   return action.starts_with("marks ");
 }
 
+// The name of the mark that this line of a scenario makes; empty for any other line.
+std::string mark_name_in(const std::string& line);
+
 class MarkKeeper {
  public:
   explicit MarkKeeper(Controller& host) : host_(host) {}
@@ -43,7 +46,7 @@ class MarkKeeper {
   // -- Menus
   // What can be done with all marks, and then the marks in time order.
   std::vector<scene::Choice> choices() const;
-  // The actions of the mark to which this command jumps; none for another command.
+  // The actions of the mark to which this command jumps, or whose row this view action chooses; none for any other.
   std::vector<scene::Choice> choices_of(std::string_view command) const;
   static std::vector<scene::Choice> export_choices();
 

@@ -9,7 +9,7 @@
 #include "gui/scene/queries/inspect.h"
 #include "gui/session/layouts.h"
 #include "gui/session/main_event.h"
-#include "script/language/text/scanner.h"
+#include "script/console/debugger/mark_parts.h"
 
 namespace orrery::gui {
 namespace {
@@ -37,42 +37,6 @@ std::optional<Kind> kind_named(const std::array<std::string_view, kCount>& names
                               : std::optional(static_cast<Kind>(found - names.begin()));
 }
 
-// A list of parts is written as words, so a part that has blanks is quoted.
-std::string as_words(const std::vector<std::string>& parts) {
-  std::vector<std::string> words;
-  words.reserve(parts.size());
-  for (const std::string& part : parts) words.push_back(script::word_text(part));
-  return joined(words, " ");
-}
-
-std::vector<std::string> parts_in(const std::string& words) {
-  std::vector<std::string> out;
-  const auto all = script::all_tokens(script::SourceLine{"mark", 1, words});
-  if (!all) return out;
-  for (const script::Word& word : *all) out.push_back(word.text);
-  return out;
-}
-
-// Reads a part such as "select:revision:1:7:/a:b". The last field may have colons of its own.
-class PartFields {
- public:
-  explicit PartFields(std::string_view part) : rest_(part) {}
-
-  std::string_view next() {
-    const std::string_view field = rest_.substr(0, rest_.find(':'));
-    rest_.remove_prefix(std::min(field.size() + 1, rest_.size()));
-    return field;
-  }
-  template <class Number>
-  Number number() {
-    return whole_number<Number>(next()).value_or(0);
-  }
-  std::string rest() const { return std::string(rest_); }
-
- private:
-  std::string_view rest_;
-};
-
 std::string show_text(const ShownView& view) {
   std::vector<std::string> parts = actions_leading_to(view.state);
   for (std::string& action : parts) action[action.find(' ')] = ':';
@@ -83,7 +47,7 @@ std::string show_text(const ShownView& view) {
   }
   if (view.detail < scene::StepGranularity::Change)
     parts.push_back(text("detail:{}", kMarkedDetails[std::to_underlying(view.detail)]));
-  return as_words(parts);
+  return script::list_of_parts(parts);
 }
 
 std::string evidence_text(const narration::Evidence& evidence, std::size_t position) {
@@ -93,18 +57,18 @@ std::string evidence_text(const narration::Evidence& evidence, std::size_t posit
     parts.push_back(text("{}:{}:{}:{}:{}", kNamedKinds[std::to_underlying(one.kind)], one.member,
                          one.number, one.last, one.text));
   }
-  return as_words(parts);
+  return script::list_of_parts(parts);
 }
 
 void read_evidence(const std::vector<std::string>& parts, const sim::World& world,
                    narration::Evidence& evidence) {
-  const auto member_in = [&](PartFields& fields) {
+  const auto member_in = [&](script::PartFields& fields) {
     const auto no = fields.number<std::uint32_t>();
     return no <= world.member_count() ? no : 0;
   };
   const auto position = static_cast<std::size_t>(world.steps());
   for (const std::string& part : parts) {
-    PartFields fields(part);
+    script::PartFields fields(part);
     const std::string_view name = fields.next();
     if (name == "subject") {
       evidence = {.subject = member_in(fields), .compared_with = member_in(fields)};
@@ -118,16 +82,6 @@ void read_evidence(const std::vector<std::string>& parts, const sim::World& worl
         evidence.items.push_back(std::move(item));
     }
   }
-}
-
-// The part that begins with this name, without the name.
-std::optional<std::string> part_named(const std::vector<std::string>& parts,
-                                      std::string_view name) {
-  for (const std::string& part : parts) {
-    PartFields fields(part);
-    if (fields.next() == name) return fields.rest();
-  }
-  return std::nullopt;
 }
 
 }  // namespace
@@ -144,26 +98,26 @@ std::vector<std::string> actions_leading_to(const scene::ViewState& state) {
   return out;
 }
 
-// Only what the steps would not give by themselves is kept, so that a mark's line stays short.
+// Of the headline, only what its fact would not give by itself is kept, so that a mark's line stays short.
 script::MarkScreen screen_of(const ShownView& view, const CursorNarration& headline,
                              std::size_t base, const sim::Timeline& timeline,
                              const narration::BranchSummary& summary) {
   const std::size_t position = timeline.position();
   const scene::PictureRow* row = scene::find_picture_row(view.name);
+  std::vector<std::string> about{text("step:{}", position - std::min(headline.position, position))};
   script::MarkScreen out{.view = row == nullptr ? "cluster" : view.name,
                          .member = row != nullptr && row->of_one ? view.member : 0,
                          .since = base + 1 < position ? position - base : 0,
-                         .show = show_text(view)};
-  std::vector<std::string> about;
-  if (headline_of(out, timeline, summary).position != headline.position)
-    about.push_back(text("step:{}", position - std::min(headline.position, position)));
-  out.about = joined(about, " ");
+                         .show = show_text(view),
+                         .about = about.front()};
   const CursorNarration usual = headline_of(out, timeline, summary);
   const narration::Sentence& sentence = headline.telling.sentence;
   if (usual.telling.sentence.text != sentence.text) {
     out.headline = sentence.why.empty() ? sentence.text : sentence.text + "\n" + sentence.why;
     if (sentence.tone == narration::Tone::Lost) about.emplace_back("harm");
     if (sentence.rank == narration::Rank::Quiet) about.emplace_back("minor");
+    if (sentence.kind != usual.telling.sentence.kind && headline.position == position)
+      about.emplace_back("state");
   }
   if (usual.evidence != headline.evidence)
     about.push_back(evidence_text(headline.evidence, position));
@@ -174,27 +128,32 @@ script::MarkScreen screen_of(const ShownView& view, const CursorNarration& headl
   return out;
 }
 
+script::MarkScreen screen_to_show(const script::TimelineMark& mark) {
+  if (mark.lost.empty()) return mark.screen;
+  return {.view = mark.screen.view,
+          .member = mark.screen.member,
+          .headline = mark.loss(),
+          .about = "step:0 harm subject:0:0:0"};
+}
+
 CursorNarration headline_of(const script::MarkScreen& screen, const sim::Timeline& timeline,
                             const narration::BranchSummary& summary) {
   using narration::Rank;
   const std::size_t position = timeline.position();
-  const std::vector<std::string> about = parts_in(screen.about);
-  std::optional<std::size_t> step;
-  if (const auto back = part_named(about, "step")) {
-    step = position - std::min(leading_number<std::size_t>(*back), position);
-  } else if (screen.since > 1 && summary.ranks().size() >= position) {
+  std::optional<std::size_t> step = script::caption_step(screen, position);
+  // A mark that was typed into a script names no fact.
+  if (!step && screen.since > 1 && summary.ranks().size() >= position)
     step = main_event(summary, position - std::min(screen.since, position), position);
-  }
   CursorNarration out = step ? narration_of_step(timeline, summary, *step, Rank::Story)
                              : narration_at_cursor(timeline, summary, Rank::Detail);
-  read_evidence(about, timeline.world(), out.evidence);
+  read_evidence(script::parts_in(screen.about), timeline.world(), out.evidence);
   if (screen.headline.empty()) return out;
   narration::Sentence& sentence = out.telling.sentence;
   const std::size_t end = std::min(screen.headline.find('\n'), screen.headline.size());
   sentence.text = screen.headline.substr(0, end);
   sentence.why = trimmed(std::string_view(screen.headline).substr(end));
-  sentence.rank = part_named(about, "minor") ? Rank::Quiet : Rank::Story;
-  if (part_named(about, "harm")) sentence.tone = narration::Tone::Lost;
+  sentence.rank = script::part_named(screen.about, "minor") ? Rank::Quiet : Rank::Story;
+  if (script::part_named(screen.about, "harm")) sentence.tone = narration::Tone::Lost;
   return out;
 }
 
@@ -214,8 +173,8 @@ ShownView marked_view(const script::MarkScreen& screen, const narration::Evidenc
   const std::uint32_t pinned = screen.member <= world.member_count() ? screen.member : 0;
   ShownView out{.name = row->name,
                 .member = scene::member_for(row->topic, evidence, world, {.pinned = pinned})};
-  for (const std::string& part : parts_in(screen.show)) {
-    PartFields fields(part);
+  for (const std::string& part : script::parts_in(screen.show)) {
+    script::PartFields fields(part);
     const std::string_view name = fields.next();
     if (name == "select") {
       const auto kind = kind_named<scene::Ref::Kind>(kSelectionKinds, fields.next());

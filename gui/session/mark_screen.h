@@ -27,6 +27,9 @@ script::MarkScreen screen_of(const ShownView& view, const CursorNarration& headl
                              std::size_t base, const sim::Timeline& timeline,
                              const narration::BranchSummary& summary);
 
+// A mark whose fact is gone has its view, and says that in the place of its headline.
+script::MarkScreen screen_to_show(const script::TimelineMark& mark);
+
 // The headline that the mark had. requires: the timeline's cursor is at the mark
 CursorNarration headline_of(const script::MarkScreen& screen, const sim::Timeline& timeline,
                             const narration::BranchSummary& summary);

@@ -9,6 +9,9 @@
 #include "gui/session/mark_keeper.h"
 #include "gui/session/panel_action.h"
 #include "gui/session/slides.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
+#include "script/scenario/scenario.h"
 
 namespace orrery::gui {
 namespace {
@@ -38,6 +41,32 @@ bool makes_slides(const script::Script& script) {
   });
 }
 
+// Of the branches that have this mark, the one that has most marks. A page or a report of any slide then has them too.
+std::string fullest_branch(const script::Interpreter& run, const script::TimelineMark& mark) {
+  const sim::Timeline& timeline = run.timeline();
+  const std::vector<script::TimelineMark> marks = run.marks().all();
+  std::pair<std::ptrdiff_t, bool> most;
+  std::string out = mark.branch;
+  for (sim::BranchId no = 0; no < timeline.branches().size(); ++no) {
+    const auto has = [&](const auto& one) { return script::is_on_branch(timeline, no, one); };
+    if (!has(mark)) continue;
+    const std::string& name = timeline.branches()[no].name;
+    const std::pair worth(std::ranges::count_if(marks, has), name == mark.branch);
+    if (worth <= most) continue;
+    most = worth;
+    out = name;
+  }
+  return out;
+}
+
+// Whether the command follows the recorded steps, and may take new ones after them.
+bool may_outrun(const script::CommandBody& body, std::size_t recorded) {
+  if (const script::Arguments* step = script::arguments_of(body, "step"))
+    return step->has("notable");
+  const script::Arguments* resumed = script::arguments_of(body, "continue");
+  return resumed != nullptr && resumed->count("N", SIZE_MAX) > recorded;
+}
+
 }  // namespace
 
 // A lab's own marks are only places that its text refers to.
@@ -51,7 +80,7 @@ bool Presenter::is_presenting() const {
 void Presenter::apply(std::string_view action) {
   const PanelAction parsed = parse_panel_action(action);
   const std::string& verb = parsed.verb;
-  if (verb == "stop") is_in_lecture_ = false;
+  if (verb == "stop") stop();
   if (verb == "start") start();
   if (host_.is_busy()) return;
   if (verb == "next") next();
@@ -80,8 +109,78 @@ void Presenter::start() {
   go_to(is_at_mark() ? current_ : host_.interpreter().marks().all().front().name);
 }
 
+// A lecture that was left early goes on where it was, and one that has reached its end begins again.
+void Presenter::stop() {
+  is_in_lecture_ = false;
+  const std::vector<script::TimelineMark> marks = host_.interpreter().marks().all();
+  if (!marks.empty() && marks.back().name == current_) current_.clear();
+}
+
+std::string Presenter::shown_mark() const {
+  return is_at_mark() && host_.narrator().shows_mark() ? current_ : "";
+}
+
+void Presenter::resume() {
+  if (!is_presenting() || !shown_mark().empty()) return;
+  for (const script::TimelineMark& mark : host_.interpreter().marks().all()) {
+    if (mark.position != host_.position() || !script::is_on_current_branch(host_.timeline(), mark))
+      continue;
+    is_trying_ = false;
+    return host_.marks().show(mark);
+  }
+}
+
+// A lab with points replays its record, which has only the student's own commands.
+bool Presenter::is_on_lesson() const {
+  return is_presenting() && !host_.lab().has_points &&
+         (run_ != host_.document().id || host_.timeline().branch() < lesson_branches_);
+}
+
+// The cursor stays at its step.
+void Presenter::leave_lesson(std::size_t fork) {
+  if (std::exchange(run_, host_.document().id) != host_.document().id) current_.clear();
+  lesson_branches_ = host_.timeline().branches().size();
+  const std::size_t position = host_.position();
+  const auto run = [&](const std::string& line) {
+    (void)host_.session().execute(*script::parse_command_text("", line), line);
+  };
+  if (fork != position) run(text("jump {}", fork));
+  run("branch");
+  if (fork != position) run(text("jump {}", position));
+}
+
+void Presenter::prepare_for_edit() {
+  if (is_on_lesson()) leave_lesson(host_.branch().length());
+  host_.session().scenario().spare_other_branches(is_presenting());
+}
+
+// A request, a fault or a wait in the past starts a branch by itself.
+void Presenter::prepare_for(const script::Command& command) {
+  using enum scenario::UserLine::Kind;
+  if (script::arguments_of(command.body, "outcomes") != nullptr) return prepare_for_edit();
+  if (const script::Arguments* edit = script::arguments_of(command.body, "scenario")) {
+    if (!edit->captures().empty() && !edit->has("undo") && !edit->has("redo")) prepare_for_edit();
+    return;
+  }
+  const auto* plain = get_if<script::PlainCommand>(&command.body);
+  if (plain == nullptr || !is_on_lesson()) return;
+  const auto kind = scenario::kind_of(command.body);
+  const bool adds_to_end = (kind > Cluster && kind <= Check) ||
+                           plain->row->is(script::Trait::Nests) ||
+                           plain->row->is(script::Trait::Advances) || may_outrun(command.body, 0) ||
+                           plain->row->name == "perform";
+  const std::size_t length = host_.branch().length();
+  if (kind == WaitingFault) {
+    leave_lesson(host_.position());
+  } else if (host_.timeline().at_tip() ? adds_to_end
+                                       : may_outrun(command.body, length - host_.position())) {
+    leave_lesson(length);
+  }
+}
+
 void Presenter::arrive_at(const std::string& name) {
   run_ = host_.document().id;
+  lesson_branches_ = host_.timeline().branches().size();
   current_ = name;
   stops_.clear();
 }
@@ -99,24 +198,25 @@ std::size_t Presenter::current_index(const std::vector<script::TimelineMark>& ma
 bool Presenter::is_at_mark() const {
   const script::TimelineMark* mark = host_.interpreter().marks().find(current_);
   return mark != nullptr && run_ == host_.document().id && mark->position == host_.position() &&
-         mark->branch == host_.branch().name;
+         script::is_on_current_branch(host_.timeline(), *mark);
 }
 
 void Presenter::go_to(const std::string& name) {
-  // `name` may be current_, which the jump assigns.
-  const std::string line = "jump " + name;
   const script::TimelineMark* mark = host_.interpreter().marks().find(name);
   if (mark == nullptr) return;
   const script::TimelineMark wanted = *mark;
   is_trying_ = false;
   stops_.clear();
   host_.stepper().end_play();
-  // Turning a page is not worth a line in the prompt's history.
-  if (host_.execute_quietly(line) && !wanted.is_slide()) host_.marks().show(wanted);
+  // Turning a page is not worth a line in the prompt's history, and `jump NAME` would print the notice of an edit.
+  const std::string branch = fullest_branch(host_.interpreter(), wanted);
+  if ((branch == host_.branch().name || host_.execute_quietly("switch " + branch)) &&
+      host_.execute_quietly(text("jump {}", wanted.position)))
+    host_.marks().show(wanted);
 }
 
 void Presenter::play_to(const script::TimelineMark& mark) {
-  const bool is_ahead = shows_slide() && mark.branch == host_.branch().name;
+  const bool is_ahead = shows_slide() && script::is_on_current_branch(host_.timeline(), mark);
   std::vector<std::size_t> stops;
   if (is_ahead) stops = stops_between(host_.branch_summary(), host_.position(), mark.position);
   if (stops.empty()) return go_to(mark.name);
@@ -155,7 +255,7 @@ void Presenter::previous() {
 
 ShownView Presenter::slide_view() const {
   const std::vector<script::TimelineMark> marks = host_.interpreter().marks().all();
-  script::MarkScreen screen = marks[current_index(marks)].screen;
+  script::MarkScreen screen = screen_to_show(marks[current_index(marks)]);
   // Stepping must not change the view under the audience's eyes.
   if (screen.view.empty()) screen.view = host_.marks().shown_view().name;
   ShownView out = marked_view(screen, host_.cursor_narration().evidence, host_.world());
@@ -183,15 +283,17 @@ scene::Picture Presenter::draw_row(const scene::Scene& scene) const {
   scene::MarkRow row{.marks = {}, .current = current_index(marks)};
   for (const script::TimelineMark& mark : marks)
     row.marks.push_back({mark.label(), "marks go " + mark.name});
+  row.buttons.push_back({"\u2039", "marks previous", "Previous slide (Page Up)"});
+  row.buttons.push_back({"\u203a", "marks next", "Next slide (Page Down)"});
   if (is_trying_ || (!is_at_mark() && !is_playing())) {
-    row.buttons.push_back(
-        {text("Back to {}", *row.current + 1), "marks previous", "Return to the mark (Page Up)"});
+    row.buttons.push_back({text("Back to {}", *row.current + 1), "marks previous",
+                           "Return to the mark (Page Up)", 3});
   }
   if (!is_trying_) {
-    row.buttons.push_back({"Step", "marks step", "Step (Right)"});
-    row.buttons.push_back({"Try something", "marks try"});
+    row.buttons.push_back({"Step", "marks step", "Step (Right)", 4});
+    row.buttons.push_back({"Try something", "marks try", {}, 2});
   }
-  row.buttons.push_back({"Export", "marks menu"});
+  row.buttons.push_back({"Export", "marks menu", {}, 1});
   row.buttons.push_back({"Leave", "marks leave", "Leave the lecture (Escape)"});
   return scene::draw_mark_row(row, scene.viewport_size, scene.metrics);
 }

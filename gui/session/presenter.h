@@ -15,6 +15,7 @@
 
 #include "gui/session/mark_screen.h"
 #include "gui/session/open_run.h"
+#include "script/console/syntax/command.h"
 
 namespace orrery::gui {
 
@@ -44,11 +45,22 @@ class Presenter {
 
   // The cursor has come to this mark, by any route.
   void arrive_at(const std::string& name);
+  // The mark whose screen is shown; empty if the cursor has moved since.
+  std::string shown_mark() const;
+  // A run has been opened. In a lecture, a mark at its cursor is the slide at which it was left.
+  void resume();
+
+  // Whatever is tried in a lecture runs on a branch. If what comes next could change the lesson's own, these start one.
+  void prepare_for(const script::Command& command);
+  void prepare_for_edit();
 
  private:
   std::size_t current_index(const std::vector<script::TimelineMark>& marks) const;
   bool is_at_mark() const;
+  bool is_on_lesson() const;
+  void leave_lesson(std::size_t fork);
   void start();
+  void stop();
   void go_to(const std::string& name);
   void play_to(const script::TimelineMark& mark);
   void next();
@@ -59,8 +71,9 @@ class Presenter {
   bool is_in_lecture_ = false;
   bool is_trying_ = false;
   RunId run_ = 0;
-  std::string current_;             // the mark that is shown, or that is being played to
-  std::vector<std::size_t> stops_;  // on the way to it, the next one last
+  std::string current_;              // the mark that is shown, or that is being played to
+  std::size_t lesson_branches_ = 0;  // those that the run had then; later ones are experiments
+  std::vector<std::size_t> stops_;   // on the way to it, the next one last
 };
 
 }  // namespace orrery::gui

@@ -8,6 +8,8 @@
 #include "base/text.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "gui/session/mark_keeper.h"
+#include "gui/session/presenter.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/debugger/question_reading.h"
 
@@ -30,13 +32,21 @@ std::vector<script::RecordedProbe> view_lines(const Controller& host) {
   std::vector<script::RecordedProbe> out;
   if (!runs_own_code(host.world())) host.explainer().add_view_lines(out);
   host.narrator().add_view_lines(out);
+  if (std::string name = host.presenter().shown_mark(); !name.empty())
+    out.push_back(view_line("mark", std::move(name)));
   return out;
 }
 
 void restore_view(Controller& host, const std::vector<script::RecordedProbe>& lines) {
-  if (lines.empty()) return;
+  if (lines.empty()) return host.presenter().resume();
   const std::size_t saved_at = host.position();
+  const script::TimelineMark* mark = nullptr;
   for (const script::RecordedProbe& line : lines) {
+    // A shared copy may have left the mark out.
+    if (line.label == "mark") {
+      mark = host.interpreter().marks().find(line.text);
+      continue;
+    }
     const bool is_restored =
         host.narrator().restore_headline(line.label, line.text) ||
         (!runs_own_code(host.world()) && host.explainer().restore(line.label, line.text));
@@ -48,6 +58,10 @@ void restore_view(Controller& host, const std::vector<script::RecordedProbe>& li
   }
   host.narrator().forget_headline();
   host.notify(FrontEnd::Change::Cursor);
+  if (mark != nullptr && mark->position == saved_at &&
+      script::is_on_current_branch(host.timeline(), *mark))
+    host.marks().show(script::TimelineMark(*mark));
+  host.presenter().resume();
 }
 
 // There is no line if the step alone gets the same headline, so that most runs stay in format 1.

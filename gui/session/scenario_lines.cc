@@ -12,6 +12,7 @@
 #include "gui/scene/requests/request_facts.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
+#include "gui/session/mark_keeper.h"
 #include "narration/lock_holders.h"
 #include "script/console/shell/pasted_results.h"
 #include "script/language/text/scanner.h"
@@ -290,11 +291,15 @@ std::optional<scene::Form> ScenarioLinesPanel::form_of_row(std::size_t index) co
 }
 
 void ScenarioLinesPanel::choose_line(std::size_t index) {
-  const std::size_t moment = moment_of(scenario().lines()[index]);
+  const script::TimelineMark* mark =
+      host_.interpreter().marks().find(mark_name_in(scenario().lines()[index].text));
+  const std::size_t moment =
+      mark != nullptr ? mark->position : moment_of(scenario().lines()[index]);
   model_.draft.reset();
   if (model_.selected == index && moment == host_.position()) return apply_to_line("change", index);
   select(model_.rows[index].id);
   host_.scrub(moment);
+  if (mark != nullptr && mark->is_slide()) host_.marks().show(script::TimelineMark(*mark));
 }
 
 void ScenarioLinesPanel::drag_line(const PanelAction& action) {

@@ -1,6 +1,7 @@
 #include "gui/session/slides.h"
 
 #include "base/text.h"
+#include "script/console/debugger/mark_parts.h"
 
 namespace orrery::gui {
 
@@ -8,7 +9,9 @@ scene::Slide slide_of(const std::vector<script::TimelineMark>& marks, std::size_
                       const CursorNarration& headline, const ShownView& view) {
   const script::TimelineMark& mark = marks[index];
   const scene::PictureRow& row = scene::picture_row(view.name);
-  const narration::Sentence& sentence = headline.telling.sentence;
+  const bool has_caption = mark.lost.empty() && !script::hides_caption(mark.screen);
+  const narration::Sentence sentence =
+      has_caption ? headline.telling.sentence : narration::Sentence();
   return {.title = mark.label(),
           .place = text("{} of {}", index + 1, marks.size()),
           .view_title = row.of_one ? text("{}, n{}", row.title, view.member) : row.title,
@@ -16,7 +19,7 @@ scene::Slide slide_of(const std::vector<script::TimelineMark>& marks, std::size_
           .rule = sentence.why,
           .is_alarming = sentence.tone == narration::Tone::Lost,
           .note = mark.note,
-          .warning = mark.warning()};
+          .loss = mark.loss()};
 }
 
 scene::Picture draw_slide(const scene::Slide& slide, const scene::RunFacts& run,

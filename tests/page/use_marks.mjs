@@ -58,6 +58,37 @@ async function present() {
   await screenshot('slide-2');
 }
 
+// An edit, a reload on a slide that shares its step with another, something tried at the run's end, and a phone.
+async function editAndReload() {
+  await page.click('#panel-mark-row .things button', 'Leave');
+  await page.type('jump m3');
+  await page.type('mark The same moment --view revisions');
+  await page.type('scenario insert 4 put first 0');
+  await page.ask(`[...document.querySelectorAll('#panel-scenario .things button')].find((one) => one.title.includes('Mark: The same'))
+    .dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true }))`);
+  await page.click('#menu button', 'Go to this mark');
+  await page.click('#branches');
+  await page.click('#menu button', 'Present the marks');
+  await untilSlide('The same moment');
+  const before = await slide();
+  assert.doesNotMatch(before, /was added/);
+  await page.until('history.state?.mark === "m4"');
+  await page.reload();
+  await page.until(async () => await slide() === before);
+  await page.click('#panel-mark-row .things button', 'Try something');
+  await page.type('del a');
+  assert.doesNotMatch(await page.text('#branches'), /main/);
+  await page.press('PageUp');
+  await page.until(async () => await slide() === before);
+  await page.driver.resize(390, 800);
+  await page.click('#panel-mark-row .things button', 'Previous slide');
+  await untilSlide('A put without it');
+  await page.click('#panel-mark-row .things button', 'Next slide');
+  await untilSlide('The same moment');
+  await screenshot('phone');
+  await page.driver.resize(1366, 768);
+}
+
 /** @param {string} form */
 async function exported(form) {
   await page.ask('window.saved = null; Files.save = (name, data) => { window.saved = new File([data], name); }; 0');
@@ -88,7 +119,9 @@ try {
   await page.driver.resize(1366, 768);
   await stage();
   await present();
-  await page.go(pathToFileURL(await exportAll()).href);
+  const lesson = await exportAll();
+  await editAndReload();
+  await page.go(pathToFileURL(lesson).href);
   await untilSlide(kTitle);
   // A page on disk can make another.
   await page.go(pathToFileURL(await exported('web page')).href);

@@ -32,7 +32,7 @@ orrery_library(console
     console/timeline_positions.cc console/violation_log.cc
     console/debugger/breakpoint_set.cc console/debugger/breakpoints.cc console/debugger/condition_parts.cc
     console/debugger/counterexample_run.cc console/debugger/exercise_source.cc console/debugger/history_scan.cc
-    console/debugger/line_session.cc console/debugger/marks.cc console/debugger/notable_steps.cc
+    console/debugger/line_session.cc console/debugger/mark_parts.cc console/debugger/marks.cc console/debugger/notable_steps.cc
     console/debugger/pins.cc console/debugger/program_assignments.cc console/debugger/program_links.cc
     console/debugger/program_source.cc console/debugger/question_reading.cc console/debugger/step_search.cc
     runs/debugger_setup.cc runs/edited_replay.cc runs/function_replay.cc

@@ -353,6 +353,8 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   script::Outcome outcome = std::move(played.outcome);
   if (is_command(command.body, {"why", "without"}) && !outcome.error)
     add_caveats(scenario(), replays.get(), played.position, outcome);
+  if (played.is_nested || is_command(command.body, {"mark"}))
+    scenario().place_new_marks(interpreter_, outcome);
   const std::vector<script::Piece> own = outcome.pieces;
   const bool is_from_file = viewed_timeline_ != 0 && viewed_timeline_ == interpreter_.timelines();
   const auto done = holds_alternative<script::AskScenario>(outcome.demand)

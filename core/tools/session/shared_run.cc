@@ -9,6 +9,7 @@
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/debugger/mark_parts.h"
 #include "script/requests/password_hashing.h"
 #include "script/requests/result_references.h"
 #include "script/runs/debugger_setup.h"
@@ -28,7 +29,7 @@ const sim::Branch& shared_branch_of(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()];
 }
 
-// Free text cannot be anonymized, so with pseudonyms a mark keeps only its step and its view.
+// Free text cannot be anonymized, so with pseudonyms a mark keeps only its step, its fact and its view.
 script::TimelineMark shared_mark(script::TimelineMark mark, std::size_t number,
                                  const Pseudonyms& pseudonyms) {
   script::MarkScreen& screen = mark.screen;
@@ -36,7 +37,10 @@ script::TimelineMark shared_mark(script::TimelineMark mark, std::size_t number,
     return {.name = text("m{}", number),
             .branch = {},
             .position = mark.position,
-            .screen = {.view = screen.view, .member = screen.member, .since = screen.since}};
+            .screen = {.view = screen.view,
+                       .member = screen.member,
+                       .since = screen.since,
+                       .about = script::about_without_data(screen)}};
   }
   // It quotes a line as it was before an edit.
   mark.changed.clear();

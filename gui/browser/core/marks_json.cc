@@ -122,6 +122,7 @@ Json marks_json(const PageSession& session) {
           {"slide", presenter.shows_slide()},
           {"tick", presenter.is_playing() ? gui::kMarkTickMillis : 0},
           {"showings", session.marks().showings()},
+          {"name", presenter.shown_mark()},
           {"view", view.name},
           {"chosen", json_of(view.selected)},
           {"actions", gui::actions_leading_to(view.state)}};

@@ -71,7 +71,7 @@ interface OpenRun { id: number; name: string; edited: boolean; current: boolean;
 interface Sentence { text: string; why: string; tone: number }
 interface WhyState { open: boolean; working: boolean; hint: string; featured: string[]; of_violation: boolean; tick_after: number }
 interface ScenarioState { offered: boolean; open: boolean; working: boolean; hint: string; featured: string[] }
-interface MarksState { presenting: boolean; slide: boolean; tick: number; showings: number; view: string; chosen: Ref; actions: string[] }
+interface MarksState { presenting: boolean; slide: boolean; tick: number; showings: number; name: string; view: string; chosen: Ref; actions: string[] }
 interface ArmedCrash { words: string; tooltip: string; run_to_crash: string; send_put: string[]; cancel: string }
 interface Field { name: string; value: string; inside: Field[] }
 interface Choice { words: string; command: string; draft: boolean; look: string; more: Choice[] }

@@ -77,8 +77,10 @@ class Router {
     /** @type {{text: string} | null} */
     const shared = state.run && run.stand.step <= kLongestAddressedRun ? await run.core.ask('share').catch(() => null) : null;
     const fragment = await Address.encode({ ...state, run: state.run && (shared?.text ?? '') });
-    // The key lets Back and reload return to the run itself, and not to a copy from the link.
-    if (entry === this.entry) history.replaceState({ key: documents.drafts.keyOfRun(id), name, origin: this.origins.get(id) }, '', fragment);
+    // The key lets Back and reload return to the run itself, and not to a copy from the link. Its draft has the step, at which several
+    // slides may stand.
+    const kept = { key: documents.drafts.keyOfRun(id), name, origin: this.origins.get(id), mark: run.stand.marks.name };
+    if (entry === this.entry) history.replaceState(kept, '', fragment);
   }
 
   /** Shows what the URL says. Quick presses of Back are handled one after the other. */
@@ -143,6 +145,8 @@ class Router {
       return true;
     };
     await page.enter(begin, view ?? 'overview');
+    const mark = history.state?.mark;
+    if (mark && page.marks.isPresenting && mark !== run.stand.marks.name) await page.marks.apply(`marks go ${mark}`);
     if (origin) {
       this.origins.set(documents.current.id, origin);
       await page.headline.show();

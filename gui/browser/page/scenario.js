@@ -29,6 +29,16 @@ class Scenario {
     run.addEventListener('stand', () => this.follow(run.stand.scenario));
     run.addEventListener('layout', () => !page.isOpening && this.showsMap && this.apply('outcomes close'));
     at('outcomes').onclick = () => this.toggleMap();
+    this.panels[0].body.addEventListener('contextmenu', (event) => this.offerMarkActions(event));
+  }
+
+  /** @param {MouseEvent} event */
+  offerMarkActions(event) {
+    const row = /** @type {HTMLElement & {item?: {name: string, view_action?: string}}} */ (event.target);
+    // The browser's own menu cannot wait for the core to say whether this is a mark.
+    if (!/^\d+[a-z]+\. mark\b/i.test(row.item?.name ?? '')) return undefined;
+    event.preventDefault();
+    return this.page.marks.showMenu('Mark', { command: row.item?.view_action }, row);
   }
 
   get showsMap() {

@@ -516,7 +516,8 @@ void PicturePanel::add_item_actions(QMenu& menu, const Item& item) {
     if (!choice.look.empty() && !is_why_action(choice.look)) session_->select(ref);
     session_->take(choice);
   };
-  if (const auto of_mark = session_->marks().choices_of(item.command); !of_mark.empty()) {
+  const std::string& action = item.command.empty() ? item.view_action : item.command;
+  if (const auto of_mark = session_->marks().choices_of(action); !of_mark.empty()) {
     return add_choices(menu, of_mark, *theme_,
                        [this](const scene::Choice& choice) { session_->take(choice); });
   }

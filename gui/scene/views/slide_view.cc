@@ -19,6 +19,7 @@ constexpr double kLeastViewWidth = 560;
 constexpr double kLeastViewHeight = 240;
 constexpr double kLeastColumnWidth = 200;
 constexpr double kNumberChipWidth = 24;
+constexpr double kLeastButtonWidth = 36;  // for a finger
 
 constexpr std::size_t kMaxTitleLines = 2;
 
@@ -68,7 +69,7 @@ class SlideText {
                  Color::Text, face);
   }
 
-  // Writes the headline, the note and the warning from the top of `area`, and returns their lower edge.
+  // Writes the headline, the loss and the note from the top of `area`, and returns their lower edge.
   double write_column(Picture& picture, const Rect& area, SlideFaces faces) const {
     const double pad = px(8);
     const auto below = [&](double y) {
@@ -86,8 +87,8 @@ class SlideText {
       picture.shapes[box].at = Rect(area.left(), area.top(), area.width(), y - area.top());
       y += pad;
     }
-    if (!slide_.warning.empty())
-      y = write(picture, below(y), slide_.warning, Color::Bad, faces.plain) + pad;
+    if (!slide_.loss.empty())
+      y = write(picture, below(y), slide_.loss, Color::Bad, faces.plain) + pad;
     for (const std::string_view paragraph : split_fields(slide_.note, "\r\n"))
       y = write(picture, below(y), std::string(paragraph), Color::Text, faces.plain) + pad;
     return y;
@@ -207,9 +208,19 @@ Picture draw_mark_row(const MarkRow& row, Size size, const Metrics& metrics) {
   out.line({0, 0}, {size.width(), 0}, Color::Line);
   const double top = px(7);
   const double height = size.height() - 2 * top;
+  const auto button_width = [&](const SlideButton& button) {
+    return std::max(width_of(button.label), px(kLeastButtonWidth));
+  };
   double right = size.width() - px(kSlideMargin);
-  for (const SlideButton& button : row.buttons) right -= width_of(button.label) + gap;
+  for (const SlideButton& button : row.buttons) right -= button_width(button) + gap;
   double x = px(kSlideMargin);
+  std::vector<SlideButton> buttons = row.buttons;
+  while (right - x < px(kNumberChipWidth) + gap) {
+    const auto dropped = std::ranges::max_element(buttons, {}, &SlideButton::spare);
+    if (dropped == buttons.end() || dropped->spare == 0) break;
+    right += button_width(*dropped) + gap;
+    buttons.erase(dropped);
+  }
   const auto [first, end] = chips_that_fit(row, right - x, px(kNumberChipWidth) + gap);
   const double each =
       (right - x) / static_cast<double>(std::max<std::size_t>(end - first, 1)) - gap;
@@ -219,15 +230,14 @@ Picture draw_mark_row(const MarkRow& row, Size size, const Metrics& metrics) {
     SlideButton chip = row.marks[i];
     chip.help = text("Mark {}: {}", i + 1, chip.label);
     chip.label = has_titles ? text("{} {}", i + 1, chip.label) : text("{}", i + 1);
-    const double width =
-        std::clamp(width_of(chip.label), std::min(px(kNumberChipWidth), each), each);
+    const double width = std::min(std::max(width_of(chip.label), px(kNumberChipWidth)), each);
     draw_chip(out, {x, top, width, height}, chip, row.current == i, has_titles ? pad : 0);
     x += width + gap;
   }
   x = right + gap;
-  for (const SlideButton& button : row.buttons) {
-    draw_chip(out, {x, top, width_of(button.label), height}, button, false, pad);
-    x += width_of(button.label) + gap;
+  for (const SlideButton& button : buttons) {
+    draw_chip(out, {x, top, button_width(button), height}, button, false, pad);
+    x += button_width(button) + gap;
   }
   return out;
 }

@@ -21,7 +21,7 @@ struct Slide {
   std::string rule = {};  // the headline's second line
   bool is_alarming = false;
   std::string note = {};
-  std::string warning = {};  // what an edit has done to the mark
+  std::string loss = {};  // that the mark's fact is gone
 };
 
 // A screen cuts a text that is too long. A file gets as tall as its text needs.
@@ -35,6 +35,8 @@ struct SlideButton {
   std::string label;
   std::string action;
   std::string help = {};
+  int spare =
+      0;  // a row that is too narrow leaves out the buttons with the highest number, but none with 0
 };
 
 struct MarkRow {

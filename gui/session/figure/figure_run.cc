@@ -99,6 +99,13 @@ const CursorNarration& FigureRun::narrated() const {
   return *narrated_;
 }
 
+Result<std::string> FigureRun::saved_text() const {
+  course::FileSession copy = session_;
+  // It tells the figure where to start, and would be the first slide of the reader's lecture.
+  copy.interpreter().marks().erase("begin");
+  return copy.saved_text();
+}
+
 std::size_t FigureRun::beginning() const {
   const auto marks = session_.interpreter().marks().all();
   const auto found = std::ranges::find(marks, "begin", &script::TimelineMark::name);

@@ -52,7 +52,7 @@ class FigureRun : public scene::RunFacts {
   // The position at which the current block began.
   std::size_t block_begin() const { return block_begin_; }
   // The run as the debugger opens it.
-  Result<std::string> saved_text() const { return session_.saved_text(); }
+  Result<std::string> saved_text() const;
   // The view's own member comes first, then the evidence's. Member 0 is none.
   scene::Scene scene_of(std::uint32_t member, scene::MemberTopic topic,
                         const narration::Evidence& evidence) const;

@@ -21,7 +21,7 @@ std::string report_section(const ExportedSlide& slide, std::size_t number) {
   std::string out = text("## {}. {}\n\n![{}]({}.svg)\n\n", number, markdown_text(texts.title),
                          markdown_text(texts.view_title), slide.file_stem);
   const std::string headline = texts.headline == texts.title ? "" : texts.headline;
-  const std::string all = text("{} {}\n{}\n{}", headline, texts.rule, texts.warning, texts.note);
+  const std::string all = text("{} {}\n{}\n{}", headline, texts.rule, texts.loss, texts.note);
   for (const std::string_view paragraph : split_fields(all, "\r\n")) {
     if (!trimmed(paragraph).empty()) out += markdown_text(trimmed(paragraph)) + "\n\n";
   }

@@ -7,6 +7,7 @@
 #include <QXmlStreamReader>
 
 #include "gui/session/presenter.h"
+#include "gui/session/scenario_panels.h"
 #include "platform/files.h"
 #include "tests/gui/journeys/journey.h"
 
@@ -14,6 +15,7 @@ namespace orrery::gui {
 namespace {
 
 using ::testing::HasSubstr;
+using ::testing::Not;
 
 constexpr const char* kOddTitle = "<b>Two</b> \"holders\" & 'x': \u9501\u7684\u79df\u7ea6";
 constexpr const char* kOddNote =
@@ -172,6 +174,108 @@ TEST_F(PresentingJourney, EachExportKeepsTitlesAndNotesAsText) {
   EXPECT_EQ(session().interpreter().marks().all(), marks);
   window().exports().write_marks(u"png"_s, file(u"svg"_s));
   EXPECT_THAT(window().notices().text().toStdString(), HasSubstr("exists already"));
+}
+
+// A lecture on watch, whose author goes back once by mistake, and later inserts a line near its beginning.
+class WatchLectureJourney : public PresentingJourney {
+ protected:
+  void type_all(std::initializer_list<const char*> lines) {
+    for (const char* line : lines) type(line);
+  }
+  void step(int times) {
+    for (int i = 0; i < times; ++i) click(window().tools().step());
+    wait();
+  }
+  void step_out() {
+    user_.press(Qt::Key_F11, Qt::ShiftModifier);
+    wait();
+  }
+  void mark_here(const char* panel, const char* title, const char* note) {
+    captions_.push_back(user_.sentence().toStdString());
+    mark(panel, title, note);
+  }
+
+  void stage_catching_up() {
+    type_all({"settle", "put /cfg/mode blue", "put /cfg/mode green", "watch /cfg/mode --rev=1 &"});
+    step_until("creates an unsynced watcher");
+    mark_here("watchers", "A watch from the past begins unsynced", "It has history to read first.");
+    step(1);
+    mark_here("revisions", "The history is in the store", "The catch-up will read these records.");
+    step_until("delivers");
+    mark_here("watchers", "The client gets the old events", "They come in revision order.");
+    type_all({"settle", "watch /svc/ --prefix", "watch /svc/api/ --prefix", "watch /node/a /node/m",
+              "watch /cfg/ --prefix", "watch /task/ /task/z", "watch /svc/db/ --prefix",
+              "put /svc/api/a up"});
+    mark_here("interval-tree", "A write looks up its watchers",
+              "The ranges are in an interval tree.");
+  }
+
+  void stage_losses() {
+    type_all({"as c2: watch /log/ --prefix --slow --small-buffers", "repeat 10 put /log/x line"});
+    mark_here("watchers", "A slow reader becomes a victim", "Writes do not wait for it.");
+    type("resume w8");
+    for (int i = 0; i < 9 && !user_.sentence().contains(u"victims to unsynced"_s); ++i) step_out();
+    mark_here("watchers", "The victim has missed writes", "It must catch up like a new watcher.");
+    step_out();
+    click(window().tools().back());
+    click(window().tools().back());
+    type_all({"settle", "put /job/10.0.0.7/t0 install", "as c3: get /job/10.0.0.7/ --prefix",
+              "put /job/10.0.0.7/t1 backup", "as c3: watch /job/10.0.0.7/ --prefix",
+              "put /job/10.0.0.7/t2 upgrade", "settle"});
+    mark_here("watchers", "A write between a get and a watch is lost", "c3 never hears of t1.");
+    type_all({"compact 17", "as c3: watch /job/10.0.0.7/ --prefix --rev=16", "settle"});
+    mark_here("revisions", "A compacted revision cannot be watched", "The client must read again.");
+  }
+
+  // Turns the wheel until the line is in sight.
+  void insert_below(const std::string& words, const char* line) {
+    shell().raise_panel(u"scenario"_s);
+    for (int i = 0; i < 60 && !items("scenario").contains(words); ++i) {
+      QWheelEvent wheel({20, 20}, {}, {}, QPoint(0, 120), Qt::NoButton, {}, Qt::NoScrollPhase,
+                        false);
+      QCoreApplication::sendEvent(view(u"scenario"_s).viewport(), &wheel);
+      wait();
+    }
+    press_in("scenario", words);
+    press_in("scenario", "Insert a line below");
+    user_.type(q(line));
+    wait();
+  }
+
+  std::vector<std::string> captions_;
+};
+
+TEST_F(WatchLectureJourney, AnEditReachesAllEightSlidesAndEachKeepsItsCaption) {
+  ASSERT_NO_FATAL_FAILURE(stage_catching_up());
+  ASSERT_NO_FATAL_FAILURE(stage_losses());
+  ASSERT_NE(session().branch().name, "main");
+  const auto staged = session().interpreter().marks().all();
+  ASSERT_NO_FATAL_FAILURE(insert_below("put /cfg/mode green", "del /cfg/mode"));
+  keep_screen(u"lecture-edited"_s);
+  user_.press(Qt::Key_6, Qt::ControlModifier);
+  wait();
+  // The edit changes the numbers in a caption.
+  const auto beginning = [](const std::string& caption) {
+    return caption.substr(0, caption.find_first_of("0123456789", 12));
+  };
+  for (std::size_t i = 0; i < staged.size(); ++i) {
+    const script::TimelineMark& now = *session().interpreter().marks().find(staged[i].name);
+    SCOPED_TRACE(script::mark_command(now));
+    EXPECT_GT(now.position, staged[i].position);
+    EXPECT_EQ(now.lost, "");
+    EXPECT_THAT(slide(), ::testing::AllOf(HasSubstr(now.title), HasSubstr(now.note),
+                                          Not(HasSubstr("was added")),
+                                          HasSubstr(beginning(captions_.at(i)))));
+    keep_screen(u"lecture-slide-"_s + q(i + 1));
+    press_in_row("Next slide (Page Down)");
+    while (session().presenter().is_playing()) press_in_row("Next slide (Page Down)");
+  }
+  export_as("PNG", u"lecture"_s);
+  EXPECT_EQ(QDir(file(u"lecture"_s)).entryList(QDir::Files).size(), 8);
+  export_as("PDF", u"lecture.pdf"_s);
+  EXPECT_EQ(q(contents(u"lecture.pdf"_s)).count(u"/Type /Page\n"_s), 8);
+  export_as("Markdown", u"lecture-report"_s);
+  EXPECT_THAT(contents(u"lecture-report/report.md"_s), HasSubstr("del /cfg/mode"));
 }
 
 TEST_F(PresentingJourney, TheMuseumsTwoBestKnownBugsArePresentedAsTheyAre) {

@@ -1,15 +1,10 @@
 #include "script/scenario/mark_lines.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
-#include <utility>
 
-#include "base/strings/excerpt.h"
-#include "base/text.h"
-#include "script/requests/password_hashing.h"
-#include "script/scenario/line_list.h"
-#include "script/scenario/marked_events.h"
+#include "script/console/debugger/mark_parts.h"
+#include "script/scenario/mark_mover.h"
 
 namespace orrery::scenario {
 namespace {
@@ -26,94 +21,6 @@ TimelineMark mark_in(const UserLine& line, const std::string& branch) {
   return script::mark_of(get<script::PlainCommand>(command->body).arguments, branch, line.end);
 }
 
-// The first of the numbered lines by whose end the run has this many steps.
-std::size_t line_reaching(const UserLines& numbered, std::size_t position) {
-  const auto found = std::ranges::lower_bound(numbered, position, {}, &UserLine::end);
-  return std::min(static_cast<std::size_t>(found - numbered.begin()), numbered.size() - 1);
-}
-
-std::string shown_line(const UserLine& line) {
-  return excerpt(script::with_dotted_passwords(line.text));
-}
-
-// The first difference between two lists of numbered lines, as a sentence.
-std::string describe_edit(const UserLines& old, const UserLines& now) {
-  const auto [was, is] = std::ranges::mismatch(old, now, {}, &UserLine::text, &UserLine::text);
-  const auto number = is - now.begin() + 1;
-  const bool is_deleted = was != old.end() && !index_of(now, was->id);
-  const bool is_added = is != now.end() && !index_of(old, is->id);
-  if (was != old.end() && is != now.end() && (was->id == is->id || (is_deleted && is_added))) {
-    return text("Line {} was changed from {} to {}.", number, shown_line(*was), shown_line(*is));
-  }
-  if (is_added) return text("Line {}, {}, was added.", number, shown_line(*is));
-  if (is_deleted) return text("The line {} was deleted.", shown_line(*was));
-  return is == now.end() ? "The scenario was played again."
-                         : text("The lines from {} on are in another order.", number);
-}
-
-sim::Timeline on_branch(sim::Timeline timeline, sim::BranchId no) {
-  if (timeline.branch() != no) (void)timeline.switch_to(timeline.branches()[no].name);
-  return timeline;
-}
-
-class MarkMover {
- public:
-  explicit MarkMover(const EditedBranch& edit)
-      : old_{on_branch(edit.old_timeline, edit.no), without_asides(edit.old_lines)},
-        now_{on_branch(edit.timeline, edit.no), without_asides(edit.lines)},
-        common_(edit.common) {}
-
-  // `written_at` is the step at which the mark's own line stands now.
-  TimelineMark moved(const TimelineMark& mark, std::size_t written_at) {
-    const std::size_t own = line_reaching(old_.lines(), mark.position);
-    const UserLine& old_line = old_.lines()[own];
-    const std::optional<std::size_t> line = index_of(now_.lines(), old_line.id);
-    const bool is_at_end = mark.position == old_line.end && mark.lost.empty();
-    TimelineMark out = mark;
-    if (is_at_end && !mark.is_slide()) {
-      out.position = written_at;
-      return out;
-    }
-    if (mark.position <= common_) return out;
-    const std::size_t fallback = line ? now_.lines()[*line].end : written_at;
-    std::optional<std::size_t> found;
-    // Such a mark is about the line's result, or about no event at all.
-    if (is_at_end && (mark.screen.since > 1 || old_.event_at(mark.position).is_routine)) {
-      found = line ? std::optional(fallback) : std::nullopt;
-    } else {
-      const std::size_t near = line.value_or(line_reaching(now_.lines(), written_at));
-      found = mark.lost.empty() ? find_same_event(old_, own, mark.position, now_, near, !line)
-                                : find_sentence(now_, near, mark.lost);
-    }
-    out.position = found.value_or(fallback);
-    if (found) out.lost.clear();
-    if (!found && mark.lost.empty()) out.lost = old_.event_at(mark.position).sentence;
-    if (out.lost == mark.lost && old_.digest_at(mark.position) == now_.digest_at(out.position))
-      return out;
-    out.changed = describe_edit(old_.lines(), now_.lines());
-    out.screen.headline.clear();
-    out.screen.about.clear();
-    out.screen.since = found ? moved_since(mark, out.position) : 0;
-    return out;
-  }
-
- private:
-  // Highlights that began with a line begin with the same line again.
-  std::size_t moved_since(const TimelineMark& mark, std::size_t position) const {
-    if (mark.screen.since <= 1) return std::min(mark.screen.since, position);
-    const std::size_t base = mark.position - mark.screen.since;
-    const UserLine& first = old_.lines()[line_reaching(old_.lines(), base + 1)];
-    const std::optional<std::size_t> same = index_of(now_.lines(), first.id);
-    if (first.begin == base && same && now_.lines()[*same].begin <= position)
-      return position - now_.lines()[*same].begin;
-    return std::min(mark.screen.since, position);
-  }
-
-  LineEvents old_;
-  LineEvents now_;
-  std::size_t common_;
-};
-
 // The last line of each name. Those without a name have the empty one.
 std::map<std::string, const UserLine*> mark_lines_by_name(const UserLines& lines) {
   std::map<std::string, const UserLine*> out;
@@ -123,25 +30,83 @@ std::map<std::string, const UserLine*> mark_lines_by_name(const UserLines& lines
   return out;
 }
 
+// A line need not have the notice of an edit, which would rewrite every later mark that the user has typed.
+bool says_mark(TimelineMark said, const TimelineMark& mark) {
+  said.branch = mark.branch;
+  if (said.changed.empty()) said.changed = mark.changed;
+  return said == mark;
+}
+
+std::string line_for_mark(TimelineMark mark, MarkedBranch& branch) {
+  mark.changed.clear();
+  if (!mark.lost.empty()) return script::mark_command(mark);
+  TimelineMark tied = branch.stored(branch.tied(mark));
+  // That is where a mark stands anyway.
+  if (mark.position == branch.end_of_line_at(mark.position) &&
+      !script::part_named(tied.screen.about, "fact"))
+    script::set_part(tied.screen.about, "at", std::nullopt);
+  return script::mark_command(tied);
+}
+
+// Takes the lines that the user has added or rewritten.
+void take_mark_lines(const EditedBranch& edit, MarkedBranch& edited, script::MarkSet& marks) {
+  const auto old_lines = mark_lines_by_name(edit.old_lines);
+  const auto lines = mark_lines_by_name(edit.lines);
+  for (const UserLine& line : edit.lines) {
+    if (!is_mark_line(line)) continue;
+    TimelineMark mark = mark_in(line, edit.timeline.branches()[edit.no].name);
+    const auto old = old_lines.find(mark.name);
+    const bool is_rewritten = old == old_lines.end() || old->second->text != line.text;
+    if (!mark.name.empty() && (lines.at(mark.name) != &line || !is_rewritten)) continue;
+    const TimelineMark* replaced = marks.find(mark.name);
+    if (replaced != nullptr && (old == old_lines.end() || old->second->id != line.id))
+      mark = script::made_again(*replaced, std::move(mark));
+    if (mark.name.empty()) mark.name = marks.unused_name();
+    marks.put(edited.meant(mark));
+  }
+}
+
+// Nothing if the mark's branch does not come that far.
+std::optional<std::uint64_t> digest_at_mark(sim::Timeline& timeline, const TimelineMark& mark) {
+  const bool is_there =
+      timeline.branches()[timeline.branch()].name == mark.branch || timeline.switch_to(mark.branch);
+  if (!is_there || mark.position > timeline.branches()[timeline.branch()].length())
+    return std::nullopt;
+  return timeline.world_at(mark.position).digest();
+}
+
+// For a deleted mark that comes back to a branch whose steps another edit has changed since.
+TimelineMark without_its_step(TimelineMark mark, const sim::Timeline& timeline) {
+  const auto own = std::ranges::find(timeline.branches(), mark.branch, &sim::Branch::name);
+  mark.position = own->length();
+  mark.screen = {.view = mark.screen.view, .member = mark.screen.member};
+  if (mark.lost.empty()) mark.lost = "The marked moment.";
+  return mark;
+}
+
 }  // namespace
 
-void spell_marks(const script::Interpreter& run, UserLines& lines) {
+void spell_marks(const script::Interpreter& run, UserLines& lines, MeantMarks& known,
+                 trace::FactRecord& record) {
   if (run.is_lab_run() || (run.marks().empty() && std::ranges::none_of(lines, is_mark_line)))
     return;
   std::vector<TimelineMark> wanted = run.marks().all();
   std::erase_if(wanted, [&](const TimelineMark& one) {
     return !script::is_on_current_branch(run.timeline(), one) || one.position > lines.back().end;
   });
+  MarkedBranch branch(run.timeline(), lines, record);
   std::map<std::string, std::uint64_t> ids;
   std::set<std::string> spelled;
   UserLines kept;
   for (UserLine& line : lines) {
     if (is_mark_line(line)) {
-      TimelineMark said = mark_in(line, "");
+      const auto [meaning, is_new] = known.try_emplace({line.text, line.end});
+      if (is_new) meaning->second = branch.meant(mark_in(line, ""));
+      const TimelineMark& said = meaning->second;
       const auto same = std::ranges::find(wanted, said.name, &TimelineMark::name);
-      if (same != wanted.end()) said.branch = same->branch;
       ids[said.name] = line.id;
-      if (same == wanted.end() || said != *same || !spelled.insert(said.name).second) continue;
+      if (same == wanted.end() || !says_mark(said, *same) || !spelled.insert(said.name).second)
+        continue;
       line.error.clear();
     }
     kept.push_back(std::move(line));
@@ -149,62 +114,81 @@ void spell_marks(const script::Interpreter& run, UserLines& lines) {
   lines = std::move(kept);
   for (const TimelineMark& mark : wanted) {
     if (spelled.contains(mark.name)) continue;
-    const std::size_t end = std::ranges::lower_bound(lines, mark.position, {}, &UserLine::end)->end;
-    lines.insert(std::ranges::upper_bound(lines, end, {}, &UserLine::end),
-                 {.text = script::mark_command(mark, end),
-                  .kind = UserLine::Kind::Mark,
-                  .id = ids[mark.name],
-                  .begin = end,
-                  .end = end});
+    const std::size_t end = branch.end_of_line_at(mark.position);
+    const UserLine line{.text = line_for_mark(mark, branch),
+                        .kind = UserLine::Kind::Mark,
+                        .id = ids[mark.name],
+                        .begin = end,
+                        .end = end};
+    (known[{line.text, end}] = mark).changed.clear();
+    lines.insert(std::ranges::upper_bound(lines, end, {}, &UserLine::end), line);
   }
 }
 
-void move_marks(const EditedBranch& edit, script::MarkSet& marks) {
+std::vector<TimelineMark> place_marks(script::Interpreter& run, const UserLines& lines,
+                                      trace::FactRecord& record) {
+  std::vector<TimelineMark> out = run.marks().all();
+  std::erase_if(out, [&](const TimelineMark& one) {
+    return !one.lost.empty() || !script::names_facts(one.screen) ||
+           !script::is_on_current_branch(run.timeline(), one);
+  });
+  if (out.empty()) return out;
+  MarkedBranch branch(run.timeline(), lines, record);
+  for (TimelineMark& mark : out) run.marks().put(mark = branch.meant(mark));
+  return out;
+}
+
+void move_marks(const EditedBranch& edit, bool has_edited_lines, script::MarkSet& marks,
+                trace::FactRecord& record) {
   const std::string& branch = edit.old_timeline.branches()[edit.no].name;
   const auto old_lines = mark_lines_by_name(edit.old_lines);
   const auto lines = mark_lines_by_name(edit.lines);
-  const auto is_rewritten = [&](const std::string& name, const UserLine& line) {
-    return !old_lines.contains(name) || old_lines.at(name)->text != line.text;
-  };
-  std::optional<MarkMover> mover;
+  trace::FactRecord old_record = std::exchange(record, {});
+  MarkMover mover(edit, old_record, record);
   for (const TimelineMark& mark : marks.all()) {
     const auto line = lines.find(mark.name);
-    if (line == lines.end() && old_lines.contains(mark.name)) {
+    const bool has_line = has_edited_lines && line != lines.end();
+    if (has_edited_lines && !has_line && old_lines.contains(mark.name)) {
       marks.erase(mark.name);
     } else if (mark.branch == branch) {
-      if (!mover) mover.emplace(edit);
-      const std::size_t end = std::min(mark.position, edit.lines.back().end);
-      marks.put(mover->moved(mark, line == lines.end() ? end : line->second->end));
+      marks.put(mover.moved(mark, has_line ? std::optional(line->second->end) : std::nullopt));
     }
   }
-  for (const UserLine& line : edit.lines) {
-    if (!is_mark_line(line)) continue;
-    TimelineMark mark = mark_in(line, branch);
-    if (mark.name.empty()) {
-      mark.name = marks.unused_name();
-    } else if (lines.at(mark.name) != &line || !is_rewritten(mark.name, line)) {
-      continue;
-    }
-    marks.put(mark);
-  }
+  if (has_edited_lines) take_mark_lines(edit, mover.edited(), marks);
 }
 
-void restore_marks(const script::MarkSet& before, const script::MarkSet& after,
-                   const script::MarkSet& present, script::MarkSet& marks) {
+KeptMarks::KeptMarks(const script::Interpreter& run) : marks(run.marks()) {
+  if (marks.empty()) return;
+  sim::Timeline timeline = run.timeline();
+  for (const TimelineMark& mark : marks.all())
+    digests[mark.name] = digest_at_mark(timeline, mark).value_or(0);
+}
+
+void restore_marks(const KeptMarks& before, const script::MarkSet& after,
+                   const script::MarkSet& present, script::Interpreter& run) {
+  script::MarkSet& marks = run.marks();
   for (const TimelineMark& added : after.all()) {
     const TimelineMark* now = present.find(added.name);
-    if (before.find(added.name) == nullptr && now != nullptr && *now == added)
+    if (before.marks.find(added.name) == nullptr && now != nullptr && *now == added)
       marks.erase(added.name);
   }
-  for (TimelineMark mark : before.all()) {
+  sim::Timeline timeline = run.timeline();
+  for (TimelineMark mark : before.marks.all()) {
     const TimelineMark* edited = after.find(mark.name);
     const TimelineMark* now = present.find(mark.name);
-    if (edited == nullptr && now == nullptr) marks.put(mark);
+    const auto fits = [&] {
+      return digest_at_mark(timeline, mark) == before.digests.at(mark.name);
+    };
+    if (edited == nullptr && now == nullptr)
+      marks.put(fits() ? mark : without_its_step(mark, timeline));
     if (edited == nullptr || now == nullptr || *edited == mark || now->branch != edited->branch ||
-        now->position != edited->position)
+        now->position != edited->position || now->screen.view != edited->screen.view ||
+        now->screen.show != edited->screen.show || !fits())
       continue;
     if (now->title != edited->title) mark.title = now->title;
     if (now->note != edited->note) mark.note = now->note;
+    if (script::hides_caption(now->screen) != script::hides_caption(edited->screen))
+      script::hide_caption(mark.screen, script::hides_caption(now->screen));
     marks.put(mark);
   }
 }

@@ -4,10 +4,11 @@
 #include <utility>
 
 #include "base/strings/split.h"
+#include "base/text.h"
+#include "script/console/debugger/mark_parts.h"
 #include "script/console/release_options.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
-#include "script/scenario/mark_lines.h"
 #include "script/scenario/own_snapshots.h"
 #include "script/scenario/recording/recording.h"
 #include "script/scenario/recording_lines.h"
@@ -15,6 +16,7 @@
 #include "script/scenario/step_spelling.h"
 #include "sim/branches.h"
 #include "sim/world_lookups.h"
+#include "trace/fact_record.h"
 
 namespace orrery::scenario {
 namespace {
@@ -214,7 +216,8 @@ bool EditableScenario::fill_gap(const script::Interpreter& run, std::size_t end,
                        {.begin = begin,
                         .end = end,
                         .fired = run.conditions().fired(timeline, SIZE_MAX),
-                        .waits = &waits_},
+                        .waits = &waits_,
+                        .first_open_id = first_open_id_},
                        lines, progress);
   }
   for (UserLine& line : recorded_lines(timeline, begin, end)) {
@@ -247,6 +250,26 @@ bool EditableScenario::fill_gaps(const script::Interpreter& run, const ProgressC
   return goes_on;
 }
 
+trace::FactRecord& EditableScenario::fact_record() {
+  if (fact_record_.use_count() != 1) {
+    fact_record_ = fact_record_ ? std::make_shared<trace::FactRecord>(*fact_record_)
+                                : std::make_shared<trace::FactRecord>();
+  }
+  return *fact_record_;
+}
+
+void EditableScenario::place_new_marks(script::Interpreter& run, script::Outcome& outcome) {
+  const auto is_new = [](const script::TimelineMark& one) {
+    return one.lost.empty() && script::names_facts(one.screen);
+  };
+  if (std::ranges::none_of(run.marks().all(), is_new)) return;
+  fill_gaps(run, {});
+  for (const script::TimelineMark& one : place_marks(run, lines(), fact_record())) {
+    const std::string loss = one.lost.empty() ? "" : ". " + one.loss();
+    outcome.add(script::Piece::Kind::Note, text("{} is step {}{}\n", one.name, one.position, loss));
+  }
+}
+
 void EditableScenario::follow_marks(const script::Interpreter& run) {
   BranchLines& listed = branches_.at(branch_);
   const auto present = [&] {
@@ -258,7 +281,7 @@ void EditableScenario::follow_marks(const script::Interpreter& run) {
     return out;
   };
   if (listed.spelled_marks == present()) return;
-  spell_marks(run, listed.lines);
+  spell_marks(run, listed.lines, listed.meant_marks, fact_record());
   listed.spelled_marks = present();
 }
 

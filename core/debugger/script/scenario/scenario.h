@@ -20,6 +20,7 @@
 #include "script/scenario/branch_rebuilding.h"
 #include "script/scenario/line_list.h"
 #include "script/scenario/line_result.h"
+#include "script/scenario/mark_lines.h"
 #include "script/scenario/player.h"
 #include "script/scenario/wait_events.h"
 
@@ -31,6 +32,8 @@ class EditableScenario {
   // Called after each command.
   void record(const script::Interpreter& run, const PlayedCommand& played);
   void record_comment(const script::Interpreter& run, const std::string& comment);
+  // Takes the marks that a command has made to the facts that they name, and tells the user where that is.
+  void place_new_marks(script::Interpreter& run, script::Outcome& outcome);
   // Brings the lines up to date with the run's current branch. Returns false if that was canceled.
   bool follow(const script::Interpreter& run, const ProgressCallback& progress = {});
 
@@ -51,9 +54,12 @@ class EditableScenario {
   std::optional<std::string> earlier_result(const UserLine& line, const LineResult& now) const;
 
   // -- Editing the current branch. A result is a remark for the user, or empty. Errors leave everything as it was.
-  // Replaces the lines, and the branch with their run. Another cluster makes every branch play its lines again.
+  // Replaces the lines, and the branch with their run. Another branch that shares a changed line takes the change too,
+  // if it has a mark below that line. Another cluster makes every branch play its lines again.
   Result<std::string> edit(script::Interpreter& run, UserLines lines,
                            const ProgressCallback& progress);
+  // While this is set, an edit is an experiment, and reaches no mark of another branch.
+  void spare_other_branches(bool spares) { spares_other_branches_ = spares; }
   // Makes the last two edits one.
   void join_last_edits();
   bool can_undo() const { return branches_.contains(branch_) && !listed().undo.empty(); }
@@ -85,6 +91,7 @@ class EditableScenario {
 
  private:
   struct Version;
+  struct BranchChange;
   using Versions = std::vector<std::shared_ptr<const Version>>;  // never compared
   // What the lines of the marks were last written for. Reading them again means parsing them.
   struct SpelledMarks {
@@ -101,6 +108,7 @@ class EditableScenario {
     Versions undo = {};
     Versions redo = {};
     std::optional<SpelledMarks> spelled_marks = {};
+    MeantMarks meant_marks = {};
   };
   struct Replayed {
     UserLines lines;
@@ -122,17 +130,25 @@ class EditableScenario {
   bool follow_all(const script::Interpreter& run, const ProgressCallback& progress);
   void follow_marks(const script::Interpreter& run);
   void give_ids(UserLines& lines);
+  trace::FactRecord& fact_record();
 
   // -- scenario_edits.cc
   Result<UserLines> exact_lines_of(const script::Interpreter& run, sim::BranchId branch,
                                    const ProgressCallback& progress);
   Result<Version> current_version(const script::Interpreter& run, const ProgressCallback& progress);
+  std::vector<BranchChange> changes_elsewhere(const script::Interpreter& run,
+                                              const UserLines& lines,
+                                              const Version* restored) const;
   Result<ReplayedBranches> replay(const script::Interpreter& run, const sim::WorldConfig& config,
-                                  UserLines lines, const ProgressCallback& progress);
+                                  UserLines lines, const std::vector<BranchChange>& elsewhere,
+                                  const ProgressCallback& progress);
+  std::vector<BranchStart> starts_after(const sim::Timeline& old, const ReplayedBranches& replayed,
+                                        const Version* restored) const;
+  void change_versions(const BranchChange& change);
   void take_replayed(script::Interpreter& run, ReplayedBranches replayed);
-  // Completes `before` with what the change has done.
+  // Completes `before` with what the change has done. `restored` is the version that undo or redo returns to, or null.
   Result<std::string> replace(script::Interpreter& run, UserLines lines, Version& before,
-                              const ProgressCallback& progress);
+                              const Version* restored, const ProgressCallback& progress);
   Result<std::string> return_to(script::Interpreter& run, Versions BranchLines::* from,
                                 Versions BranchLines::* to, const ProgressCallback& progress);
 
@@ -143,11 +159,15 @@ class EditableScenario {
   sim::BranchId branch_ = 0;
   bool may_lack_standing_lines_ = false;  // standing_lines.h
   bool has_own_spelling_ = false;  // the lines were edited or loaded, and so are always saved
+  bool spares_other_branches_ = false;
   std::uint64_t next_id_ = 1;
+  std::uint64_t first_open_id_ = 0;  // see StepsToSpell
   std::uint64_t changes_ = 0;
   std::string refusal_;
   WaitEvents waits_;
   std::uint64_t timeline_of_waits_ = 0;  // the interpreter's count of timelines
+  // Copies of the scenario share it until one of them uses it. It is never compared.
+  std::shared_ptr<trace::FactRecord> fact_record_;
 };
 
 }  // namespace orrery::scenario

@@ -127,11 +127,8 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
     return fail(Errc::InvalidState,
                 "the lines of a lab cannot be edited; `again` restarts its part");
   }
-  if (changes) {
-    const auto remark = change_lines(scenario, run, arguments, outcome);
-    if (!remark) return fail(remark.error());
-    note(*remark);
-  }
+  const auto remark = changes ? change_lines(scenario, run, arguments, outcome) : std::string();
+  if (!remark) return fail(remark.error());
   if (auto done = catch_up(scenario, run); !done) return done;
   outcome.add(script::Piece::Kind::Output, listing(scenario, run), script::Piece::Wording::Free);
   if (changes && !arguments.has("undo") && !arguments.has("convert")) {
@@ -140,6 +137,7 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
     if (changed > 0 && has_recorded_requests(scenario.lines()))
       note(std::string(kProgramMayDiffer));
   }
+  note(*remark);
   note(scenario.refusal());
   if (!scenario.offered().empty()) {
     note(text("`scenario replay` adds what came later: {}", joined(scenario.offered(), "; ")));

@@ -158,6 +158,8 @@ Result<std::vector<std::string>> EditableScenario::script_lines(const script::In
                 });
   }
   if (!lines) return lines.error().code == Errc::Budget ? canceled() : fail(lines.error());
+  // Marks name their facts by lines, and these may be other lines than the user's.
+  if (MeantMarks known; refusal_.empty()) spell_marks(run, *lines, known, fact_record());
   std::vector<std::string> out;
   const bool is_old = script::has_earlier_meaning(timeline.config());
   for (const UserLine& line : *lines)

@@ -122,6 +122,11 @@ UserLines spelled_as_failing(const UserLine& line, UserLines stand_ins) {
   return stand_ins;
 }
 
+// A comment may end in the same words.
+bool is_stand_in(const UserLine& line) {
+  return !line.is_aside() && line.text.ends_with(kStandInSuffix);
+}
+
 std::optional<script::Script> with_failing_lines(const script::Script& script) {
   std::string out;
   bool has_any = false;

@@ -25,6 +25,7 @@ Result<UserLines> lines_of_script(const script::Script& script);
 
 // `stand_ins` are lines that take the same steps without failing.
 UserLines spelled_as_failing(const UserLine& line, UserLines stand_ins);
+bool is_stand_in(const UserLine& line);
 // Nothing if the script has no line in that spelling.
 std::optional<script::Script> with_failing_lines(const script::Script& script);
 

@@ -201,7 +201,10 @@ UserLines recorded_lines(const sim::Timeline& timeline, std::size_t begin, std::
 bool spell_steps(const sim::Timeline& timeline, const StepsToSpell& steps, UserLines& lines,
                  const ProgressCallback& progress) {
   std::size_t kept = lines.size();
-  while (kept > 0 && lines[kept - 1].is_spelled) --kept;
+  const auto is_open = [&](const UserLine& line) {
+    return line.is_spelled && (line.id == 0 || line.id >= steps.first_open_id);
+  };
+  while (kept > 0 && is_open(lines[kept - 1])) --kept;
   const auto more = StepSpeller(timeline, steps)
                         .spell(kept == lines.size() ? steps.begin : lines[kept].begin,
                                std::span(lines).first(kept), progress);

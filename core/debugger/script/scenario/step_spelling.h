@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <vector>
 
 #include "base/progress_callback.h"
@@ -20,6 +21,8 @@ struct StepsToSpell {
   // Whether a recorded command that gives the same steps again becomes a line as it is.
   bool keeps_commands = true;
   WaitEvents* waits = nullptr;  // of a caller that will spell the next steps too
+  // A wait with a lower ID was there at the last edit, and stays. Undo would lose the steps by which it had grown.
+  std::uint64_t first_open_id = 0;
 };
 
 // Appends to `lines`, whose last waits it may extend. Returns false if it was canceled, and then changes nothing.

@@ -2,11 +2,14 @@
 // the past starts a new branch.
 #include <array>
 
+#include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
+#include "script/console/debugger/mark_parts.h"
 #include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
 #include "script/runs/edited_replay.h"
+#include "trace/fact_identity.h"
 
 namespace orrery::script {
 
@@ -54,6 +57,18 @@ Result<void> jump(Interpreter& on, const Arguments& arguments) {
   });
 }
 
+Result<void> check_mark(const Arguments& arguments) {
+  for (const char* flag : {"--fact", "--at", "--from"}) {
+    const Capture* given = arguments.find(flag);
+    if (given == nullptr || trace::parse_fact_id(given->text, "^0")) continue;
+    return fail_at(given->place,
+                   text("expected a fact such as \"holds-value(n1 ^0.1)\", `begin` or `end` after "
+                        "{}, found {}",
+                        flag, excerpt(given->text)));
+  }
+  return {};
+}
+
 Result<void> mark(Interpreter& on, const Arguments& arguments) {
   const sim::Timeline& timeline = on.timeline();
   if (arguments.count("--back", 0) > timeline.position()) {
@@ -63,8 +78,13 @@ Result<void> mark(Interpreter& on, const Arguments& arguments) {
   TimelineMark made =
       mark_of(arguments, timeline.branches()[timeline.branch()].name, timeline.position());
   if (made.name.empty()) made.name = on.marks().unused_name();
+  if (const TimelineMark* old = on.marks().find(made.name))
+    made = made_again(*old, std::move(made));
+  if (arguments.text("--caption") == "show") hide_caption(made.screen, false);
   on.marks().put(made);
-  on.note(text("{} is step {}", made.name, made.position));
+  // A fact is known by its line, so the scenario finds that step, and reports it.
+  if (!made.lost.empty() || !names_facts(made.screen))
+    on.note(text("{} is step {}", made.name, made.position));
   return {};
 }
 
@@ -77,7 +97,18 @@ void list_marks(Interpreter& on) {
   }
 }
 
+// A mark whose fact is gone goes on saying so, because its slide would otherwise show something else in silence.
+void accept_edits(Interpreter& on) {
+  for (TimelineMark one : on.marks().all()) {
+    one.changed.clear();
+    on.marks().put(one);
+    if (!one.lost.empty())
+      on.note(text("{} must still be moved or deleted. {}", one.name, one.loss()));
+  }
+}
+
 Result<void> marks(Interpreter& on, const Arguments& arguments) {
+  if (arguments.has("accept")) return accept_edits(on), Result<void>();
   if (!arguments.has("NAME")) return list_marks(on), Result<void>();
   auto mark = find_mark(on, arguments.text("NAME"));
   if (!mark) return fail(mark.error());
@@ -85,9 +116,14 @@ Result<void> marks(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("--title")) mark->title = arguments.text("--title");
   if (arguments.has("--note")) mark->note = arguments.text("--note");
   if (arguments.has("--view")) mark->screen.view = arguments.text("--view");
-  // The user has looked at the mark since the edit.
-  mark->changed.clear();
-  mark->lost.clear();
+  if (!has_automatic_title(*mark)) set_part(mark->screen.about, "titled", std::nullopt);
+  if (arguments.has("--caption")) {
+    hide_caption(mark->screen, arguments.text("--caption") == "hide");
+  } else {
+    // The user has looked at the mark since the edit.
+    mark->changed.clear();
+    give_up_fact(*mark);
+  }
   on.marks().put(*mark);
   return {};
 }
@@ -123,9 +159,13 @@ constexpr std::array kMarkFlags{
     FlagRow{"title", '\0', "TEXT", "", "the title of its slide"},
     FlagRow{"note", '\0', "TEXT", "", "the text beside its picture"},
     FlagRow{"view", '\0', "NAME", "", "the view that shows it, such as revisions"},
+    FlagRow{"caption", '\0', "", "show hide", "whether its slide has the headline"},
     FlagRow{"member", '\0', "MEMBER", "", "the member that the view shows"},
     FlagRow{"back", '\0', "COUNT", "", "mark the moment this many steps ago"},
     FlagRow{"since", '\0', "COUNT", "", "highlight what this many steps have changed"},
+    FlagRow{"fact", '\0', "TEXT", "", "written by the debugger: the fact that it marks"},
+    FlagRow{"at", '\0', "TEXT", "", "written by the debugger: the moment that it shows"},
+    FlagRow{"from", '\0', "TEXT", "", "written by the debugger: where its highlights begin"},
     FlagRow{"show", '\0', "TEXT", "", "written by the debugger: the selection, filter and zoom"},
     FlagRow{"headline", '\0', "TEXT", "", "written by the debugger: a headline of its own"},
     FlagRow{"about", '\0', "TEXT", "", "written by the debugger: what the headline points at"},
@@ -158,13 +198,15 @@ constexpr std::array kTimeCommands{
                .usage = "[TITLE...]",
                .flags = kMarkFlags,
                .help = "marks the current step, for `jump` and for a lecture. One word is its "
-                       "name, and several are its title",
+                       "name, and several are its title. A name that is taken moves its mark here",
                .example = "mark before-election",
-               .act = mark},
+               .act = mark,
+               .check = check_mark},
     CommandRow{.name = "marks",
-               .usage = "[(edit | delete) NAME]",
-               .flags = std::span(kMarkFlags).first(3),
-               .help = "lists the marks in time order, changes one, or deletes it",
+               .usage = "[accept | edit NAME | delete NAME]",
+               .flags = std::span(kMarkFlags).first(4),
+               .help = "lists the marks in time order, changes one, or deletes it. `accept` "
+                       "removes the notices of edits from all",
                .example = "marks edit m1 --title \"n2 wins the election\"",
                .act = marks},
     CommandRow{.name = "branch",

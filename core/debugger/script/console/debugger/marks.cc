@@ -1,9 +1,11 @@
 #include "script/console/debugger/marks.h"
 
 #include <algorithm>
+#include <array>
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/debugger/mark_parts.h"
 #include "script/console/interpreter.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/language/text/placeholders.h"
@@ -12,6 +14,9 @@
 
 namespace orrery::script {
 namespace {
+
+// These parts of `about` have flags of their own, so that a script's reader sees what a mark is tied to.
+constexpr std::array<std::string_view, 3> kFlaggedMarkParts{"fact", "at", "from"};
 
 std::string text_flag(std::string_view name, const std::string& value) {
   return value.empty() ? "" : text(" --{}={}", name, word_text(value));
@@ -24,8 +29,11 @@ std::string count_flag(std::string_view name, std::size_t count) {
 }  // namespace
 
 std::string TimelineMark::warning() const {
-  if (lost.empty()) return changed;
-  return std::string(trimmed(text("{} This no longer happens here: {}", changed, lost)));
+  return std::string(trimmed(text("{} {}", changed, loss())));
+}
+
+std::string TimelineMark::loss() const {
+  return lost.empty() ? "" : "This no longer happens here: " + lost;
 }
 
 std::vector<TimelineMark> MarkSet::all() const {
@@ -61,44 +69,60 @@ TimelineMark mark_of(const Arguments& arguments, const std::string& branch, std:
   };
   const std::size_t position = cursor - steps("--back", cursor);
   const std::string member = arguments.text("--member");
-  return {.name = is_named ? words.front() : "",
-          .branch = branch,
-          .position = position,
-          .title =
-              is_named || arguments.has("--title") ? arguments.text("--title") : joined(words, " "),
-          .note = arguments.text("--note"),
-          .screen = {.view = arguments.text("--view"),
-                     .member = member.empty() ? 0 : leading_number<std::uint32_t>(member.substr(1)),
-                     .since = steps("--since", position),
-                     .show = arguments.text("--show"),
-                     .headline = arguments.text("--headline"),
-                     .about = arguments.text("--about")},
-          .changed = arguments.text("--changed"),
-          .lost = arguments.text("--lost")};
+  TimelineMark out{
+      .name = is_named ? words.front() : "",
+      .branch = branch,
+      .position = position,
+      .title =
+          is_named || arguments.has("--title") ? arguments.text("--title") : joined(words, " "),
+      .note = arguments.text("--note"),
+      .screen = {.view = arguments.text("--view"),
+                 .member = member.empty() ? 0 : leading_number<std::uint32_t>(member.substr(1)),
+                 .since = steps("--since", position),
+                 .show = arguments.text("--show"),
+                 .headline = arguments.text("--headline"),
+                 .about = arguments.text("--about")},
+      .changed = arguments.text("--changed"),
+      .lost = arguments.text("--lost")};
+  for (const std::string_view part : kFlaggedMarkParts) {
+    const std::string moment = arguments.text(text("--{}", part));
+    if (!moment.empty()) set_part(out.screen.about, part, moment);
+  }
+  if (arguments.text("--caption") == "hide") hide_caption(out.screen, true);
+  return out;
 }
 
 std::string mark_flags(const TimelineMark& mark) {
-  const MarkScreen& screen = mark.screen;
+  MarkScreen screen = mark.screen;
+  std::string moments = text_flag("caption", hides_caption(screen) ? "hide" : "");
+  hide_caption(screen, false);
+  for (const std::string_view part : kFlaggedMarkParts) {
+    moments += text_flag(part, part_named(screen.about, part).value_or(""));
+    set_part(screen.about, part, std::nullopt);
+  }
   return text_flag("title", mark.title) + text_flag("note", mark.note) +
          text_flag("view", screen.view) +
-         text_flag("member", screen.member == 0 ? "" : text("n{}", screen.member)) +
+         text_flag("member", screen.member == 0 ? "" : text("n{}", screen.member)) + moments +
          count_flag("since", screen.since) + text_flag("show", screen.show) +
          text_flag("headline", screen.headline) + text_flag("about", screen.about) +
          text_flag("changed", mark.changed) + text_flag("lost", mark.lost);
 }
 
-std::string mark_command(const TimelineMark& mark, std::size_t cursor) {
-  return with_shell_syntax_quoted(
-      text("mark {}{}{}", mark.name, count_flag("back", cursor - mark.position), mark_flags(mark)));
+std::string mark_command(const TimelineMark& mark) {
+  return with_shell_syntax_quoted(text("mark {}{}", mark.name, mark_flags(mark)));
 }
 
-bool is_on_current_branch(const sim::Timeline& timeline, const TimelineMark& mark) {
+bool is_on_branch(const sim::Timeline& timeline, std::size_t branch, const TimelineMark& mark) {
   const std::vector<sim::Branch>& all = timeline.branches();
-  if (all[timeline.branch()].name == mark.branch) return true;
+  if (all[branch].name == mark.branch) return true;
   const auto own = std::ranges::find(all, mark.branch, &sim::Branch::name);
   if (own == all.end()) return false;
   const auto no = static_cast<sim::BranchId>(own - all.begin());
-  return mark.position <= sim::common_past(timeline, no, timeline.branch());
+  return mark.position <= sim::common_past(timeline, no, branch);
+}
+
+bool is_on_current_branch(const sim::Timeline& timeline, const TimelineMark& mark) {
+  return is_on_branch(timeline, timeline.branch(), mark);
 }
 
 Result<TimelineMark> find_mark(const Interpreter& on, const std::string& name) {

@@ -445,8 +445,8 @@ TEST(Marks, AFigureHandsOverNoMarkOfItsOwn) {
   EXPECT_THAT(figure.saved_text().value(), Not(HasSubstr("begin")));
 }
 
-// Each generated put, get, watch and lease has a tag of its own, such as "T17", which it keeps when its line is changed. The
-// tags that a caption or a selection leads to say whom it is about, without any of the code under test.
+// Each generated put, get, watch and lease has a tag of its own, such as "T17", which it keeps when its line is
+// changed. The tags that a caption or a selection leads to say whom it is about, without any of the code under test.
 using RequestTags = std::set<std::string>;
 
 RequestTags tags_in(std::string_view bytes) {

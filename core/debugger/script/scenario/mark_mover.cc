@@ -144,7 +144,7 @@ std::optional<std::string> MarkMover::corrected(const std::string& old_moment,
   auto is = trace::parse_fact_id(moment, kNoLineLabel);
   if (!was || !is) return std::nullopt;
   const std::vector<std::size_t> steps = old_.facts().occurrences(*was);
-  // Among the puts of a `repeat`, the fifth of some routine step is of the same put only if there are as many as before.
+  // In a `repeat`, the fifth of some routine step is of the same put only if there are as many as before.
   if (steps.size() > 1 && !was->subject.contains('.') &&
       typed_requests(old_.facts().timeline(), steps.front(), steps.back()) > 0 &&
       steps.size() != now_.facts().occurrences(*is).size()) {

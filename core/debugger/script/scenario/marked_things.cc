@@ -70,7 +70,7 @@ std::vector<MovingField> moving_fields(MarkedThing& one) {
   return {};
 }
 
-// The things of one kind that a member has, or any member for 0, each with its name and with the text by which a view knows it.
+// The things of one kind that a member has, or any member for 0. Each has a name, and the text that views know it by.
 class ThingNames {
  public:
   ThingNames(trace::LastingFacts& facts, std::size_t position, std::string_view kind,

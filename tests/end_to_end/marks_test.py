@@ -71,7 +71,12 @@ FORKED = [*START, "put a 1", "mark shared --title=Shared", "put b 2", "branch ot
 @pytest.mark.parametrize("reload", [[], ["save two.orrery", "load two.orrery"]])
 @pytest.mark.parametrize(
     ("edit", "shared"),
-    [("insert 3 put z 0", ["a=1", "b=2", "z=0"]), ("edit 3 put a 9", ["a=9", "b=2"]), ("delete 4", ["a=1"]), ("move 4 3", ["a=1", "b=2"])],
+    [
+        ("insert 3 put z 0", ["a=1", "b=2", "z=0"]),
+        ("edit 3 put a 9", ["a=9", "b=2"]),
+        ("delete 4", ["a=1"]),
+        ("move 4 3", ["a=1", "b=2"]),
+    ],
 )
 def test_an_edit_reaches_the_marks_of_every_branch_that_shares_its_line(console, tmp_path, branch, reload, edit, shared):
     edited = [*FORKED, *reload, f"switch {branch}", f"scenario {edit}"]
@@ -99,8 +104,8 @@ def test_undo_on_one_branch_keeps_an_edit_from_another(console):
 
 
 def test_accepting_removes_all_notices_but_a_gone_mark_still_says_so(console):
-    edited = [*START, "put a 1", "mark one --title=One", "put b 1", "mark two --title=Two", "crash n2", "mark three --title=Three",
-              "scenario insert 3 put z 0", "scenario delete 6"]  # fmt: skip
+    edited = [*START, "put a 1", "mark one --title=One", "put b 1", "mark two --title=Two", "crash n2",
+              "mark three --title=Three", "scenario insert 3 put z 0", "scenario delete 6"]  # fmt: skip
     assert console(*edited, "marks").count("was added") == 2
     listed = console(*edited, "marks accept", "version", "marks").split("API version")[-1]
     assert ("was added" in listed, "was deleted" in listed, listed.count(GONE)) == (False, False, 1)
@@ -156,7 +161,9 @@ def test_the_marks_of_the_last_release_open_and_follow_an_edit(console, tmp_path
 
 def test_a_page_has_nothing_of_a_line_that_an_edit_has_changed(console, orrery, tmp_path):
     shutil.copy(STORED / "marks.orrery", tmp_path)
-    console("load marks.orrery", "scenario edit 5 put private-key private-value", "scenario edit 5 put c 7", "save changed.orrery")
+    console(
+        "load marks.orrery", "scenario edit 5 put private-key private-value", "scenario edit 5 put c 7", "save changed.orrery"
+    )
     orrery("share", "changed.orrery")
     shared = console("load changed.html", "marks", "scenario")
     assert "c = 7" in shared

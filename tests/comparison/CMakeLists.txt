@@ -1,5 +1,6 @@
 # compare.py also adds this folder to a checkout of the earlier commit.
-orrery_program(schedule_digests schedule_digests.cc random_requests.cc random_schedule.cc USES sim)
+orrery_program(schedule_digests schedule_digests.cc random_commands.cc random_requests.cc random_schedule.cc
+  USES sim)
 orrery_unity(schedule_digests)
 orrery_precompiled(schedule_digests)
 orrery_hot_first(schedule_digests)

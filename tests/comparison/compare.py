@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """Plays the same random schedules on this build and on an earlier commit, and compares the digest after every step.
 
-Use it after a change to core/cluster that should change no behavior. The first use builds the earlier commit,
-which needs libexpected-dev.
+It also compares what the clients have told their users by the end of each run.
+Use it after a change to core/cluster or core/sim that should change no behavior.
+The first use builds the earlier commit.
 Exit status: 0 no difference; 1 a difference; 2 a program could not be built or run.
 """
 
@@ -19,7 +20,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-COMMIT = "0d5179c25"
+COMMIT = "14dacf94f"
 PINNED = HERE / "pinned.txt"
 
 
@@ -36,7 +37,7 @@ def build_earlier() -> Path:
             files.extractall(folder)
     shutil.copytree(HERE, folder / "tests/comparison", dirs_exist_ok=True)
     (folder / "tests/CMakeLists.txt").write_text("add_subdirectory(comparison)\n")
-    subprocess.run(["cmake", "--preset", "core", "-DORRERY_FAST=ON"], cwd=folder, check=True)
+    subprocess.run(["cmake", "--preset", "core", "-DORRERY_FAST=ON", "-DORRERY_PROBES=OFF"], cwd=folder, check=True)
     jobs = str(os.cpu_count() or 2)
     subprocess.run(["ninja", "-C", "build/core-only", "-j", jobs, "schedule_digests"], cwd=folder, check=True)
     return folder / "build/core-only/bin/schedule_digests"

@@ -144,10 +144,11 @@ rpc::MaintenanceRequest RandomSchedule::maintenance_request(const sim::World& wo
 
 void RandomSchedule::plan_call(const sim::World& world, rpc::Request request) {
   client::BeginCall call{.line = "call",
-                         .via = one_in(4) ? 0 : some_member(world),
+                         .via = one_in(3) ? 0 : some_member(world),
                          .request = std::move(request),
                          .login = login()};
-  planned_.emplace_back(sim::Submit{static_cast<std::uint32_t>(between(1, 3)), std::move(call)});
+  if (one_in(2)) choose_options(world, call);
+  planned_.emplace_back(sim::Submit{some_client(), std::move(call)});
 }
 
 // The user root, and u0, who may read and write the first keys.
@@ -179,6 +180,9 @@ void RandomSchedule::plan_watch(const sim::World& world) {
     if (one_in(5)) watch.request.filters = {any_enumerator<rpc::WatchFilter>(2)};
     watch.login = login();
     watch.needs_leader = one_in(6);
+    watch.style = style();
+    if (!is_crowd && one_in(2)) watch.via = 0;
+    if (watch.via == 0 && !one_in(3)) watch.endpoints = some_endpoints(world);
     if (is_crowd || one_in(4)) watch.window = 200;
     if (number > 1) watch.shares = first;
     planned_.emplace_back(sim::Submit{4, std::move(watch)});
@@ -189,7 +193,8 @@ void RandomSchedule::plan_watch(const sim::World& world) {
 void RandomSchedule::plan_watch_command(const sim::World& world) {
   const std::string name = text("w{}", 1 + below(watches_ + 1));
   const std::uint64_t roll = below(9);
-  client::ClientCommand command = client::PauseWatch{"pause", name, roll == 0};
+  client::ClientCommand command =
+      client::PauseWatch{"pause", name, roll == 0, roll == 0 && one_in(3)};
   if (roll >= 3) command = client::AskProgress{"progress", name};
   if (roll >= 6) command = client::CancelWatch{"cancel", name, one_in(3)};
   if (roll == 8 && one_in(3))
@@ -229,12 +234,9 @@ void RandomSchedule::plan_requests(const sim::World& world) {
     case 11:
       for (int i = 0; i < 6; ++i) plan_call(world, put());
       return;
-    default:
-      client::LockHold hold;
-      hold.name = Blob("b");
-      hold.ttl = between(2, 4);
-      planned_.emplace_back(
-          sim::Submit{4, client::BeginProgram{"lock", 0, text("w{}", ++watches_), login(), hold}});
+    case 12: return plan_each_endpoint(world);
+    case 13: return plan_compound_command(world);
+    default: return plan_program(world);
   }
 }
 

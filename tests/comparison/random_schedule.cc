@@ -5,24 +5,19 @@
 #include <numeric>
 
 #include "compat/safety_rule_table.h"
-// This file is also compiled with the compared commit.
-#if __has_include("server/simulator/crash_points.h")
 #include "server/simulator/crash_points.h"
-#else
-#include "server/crash_points.h"
-#endif
 
 namespace orrery::comparison {
 
-RandomSchedule::RandomSchedule(std::uint64_t seed) : seed_(seed) {
+RandomSchedule::RandomSchedule(std::uint64_t seed, std::uint32_t newest_model) : seed_(seed) {
   config_.seed = seed;
   config_.members = any_of<std::uint32_t>({1, 3, 3, 3, 3, 3, 5});
-  choose_switches();
+  choose_switches(newest_model);
   choose_settings();
-  for (const std::uint64_t usual : {8U, 4U, 2U, 4U, 2U, 4U, 3U, 3U, 3U, 1U, 2U, 1U, 1U})
+  for (const std::uint64_t usual : {8U, 4U, 2U, 4U, 2U, 4U, 3U, 3U, 3U, 1U, 2U, 1U, 2U, 2U, 3U})
     request_weights_.push_back(usual * any_of<std::uint64_t>({0, 1, 1, 4}));
   request_weights_.front() += 2;
-  for (const std::uint64_t usual : {4U, 3U, 2U, 2U, 2U, 1U, 1U, 1U})
+  for (const std::uint64_t usual : {4U, 3U, 2U, 2U, 2U, 1U, 1U, 3U, 1U})
     fault_weights_.push_back(usual * any_of<std::uint64_t>({0, 1, 3}));
   fault_weights_.front() += 1;
   steps_per_request_ = any_of<std::uint64_t>({15, 40, 100});
@@ -52,11 +47,11 @@ std::uint32_t RandomSchedule::some_member(const sim::World& world) {
 }
 
 // The counts are those of the compared commit, so that a later model, bug or rule leaves the schedules as they are.
-void RandomSchedule::choose_switches() {
-  constexpr std::int64_t kModels = 10;
-  constexpr std::size_t kBugs = 51;
+void RandomSchedule::choose_switches(std::uint32_t newest_model) {
+  constexpr std::size_t kBugs = 53;
   constexpr std::size_t kRules = 61;
-  config_.settings.set_model(static_cast<std::uint32_t>(one_in(3) ? kModels : between(1, kModels)));
+  config_.settings.set_model(
+      static_cast<std::uint32_t>(one_in(2) ? newest_model : between(1, newest_model)));
   if (auto& old = config_.settings.legacy)
     old = {one_in(2), one_in(2), one_in(2), one_in(2), one_in(2), one_in(2), one_in(2)};
   config_.version = server::kVersions.at(below(4));
@@ -85,6 +80,8 @@ void RandomSchedule::choose_settings() {
   settings.users.jwt_tokens = one_in(3);
   settings.users.token_ttl = settings.users.jwt_ttl = any_of<std::int64_t>({2, 300});
   settings.members.strict_reconfig = !one_in(3);
+  // With slow ticks, a run lasts long enough for the clients' pings to time out.
+  if (one_in(3)) settings.raft.tick = millis(400);
   if (one_in(2)) settings.raft.pre_vote = one_in(2);
   if (one_in(3)) settings.raft.max_append_entries = 1;
   if (one_in(2))
@@ -177,6 +174,7 @@ void RandomSchedule::plan_fault(const sim::World& world) {
     case 6:
       return planned_.push_back(
           sim::SetSelect{no, any_enumerator<server::Select>(2), any_enumerator<std::uint8_t>(2)});
+    case 7: return plan_client_cut(world);
     default:
       for (const auto& [id, channel] : world.network().channels()) {
         if (channel.queue.empty() || id.from.kind != member.kind || id.to.kind != member.kind)

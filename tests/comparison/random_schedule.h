@@ -1,7 +1,7 @@
 // A RandomSchedule drives one world through a run that its seed determines: the server model, the release, the bugs,
 // the omitted rules, the settings, the requests and the faults. It checks nothing, so it may ask for anything.
 // It is also compiled with an earlier commit (compare.py), and so may use only what both have.
-//   in: random_schedule.cc, random_requests.cc
+//   in: random_schedule.cc, random_requests.cc, random_commands.cc
 #pragma once
 
 #include <cstddef>
@@ -16,7 +16,10 @@ namespace orrery::comparison {
 
 class RandomSchedule {
  public:
-  explicit RandomSchedule(std::uint64_t seed);
+  // The newest server model of the compared commit. Later ones may still change.
+  static constexpr std::uint32_t kFrozenModel = 11;
+
+  explicit RandomSchedule(std::uint64_t seed, std::uint32_t newest_model = kFrozenModel);
 
   const sim::WorldConfig& config() const { return config_; }
   // The action may be impossible, which the world must then say.
@@ -37,9 +40,11 @@ class RandomSchedule {
   // An index into `weights`.
   std::size_t weighted(const std::vector<std::uint64_t>& weights);
   std::uint32_t some_member(const sim::World& world);
+  // The clients 1 to 3 make single calls, and client 4 has the watches and the programs.
+  std::uint32_t some_client() { return static_cast<std::uint32_t>(between(1, 3)); }
 
   // -- random_schedule.cc
-  void choose_switches();
+  void choose_switches(std::uint32_t newest_model);
   void choose_settings();
   sim::Action scheduled(const sim::World& world);
   void plan_fault(const sim::World& world);
@@ -66,6 +71,17 @@ class RandomSchedule {
   rpc::LeaseRequest lease_request();
   rpc::AuthRequest auth_request();
   rpc::MaintenanceRequest maintenance_request(const sim::World& world);
+
+  // -- random_commands.cc
+  void choose_options(const sim::World& world, client::BeginCall& call);
+  void plan_each_endpoint(const sim::World& world);
+  void plan_compound_command(const sim::World& world);
+  void plan_program(const sim::World& world);
+  void plan_client_cut(const sim::World& world);
+  std::vector<std::uint32_t> some_endpoints(const sim::World& world);
+  client::PrintStyle style();
+  client::Work work();
+  client::Work contender();
 
   std::uint64_t seed_;
   std::uint64_t draws_ = 0;

@@ -49,20 +49,26 @@ namespace {
 
 // An auth request can succeed and change nothing, such as granting a role that the user has already.
 bool leaves_auth_unchanged(const Context& context) {
-  if (!holds_alternative<rpc::AuthRequest>(context.memory.apply.request.request)) return false;
+  const auto* work = get_if<ServiceWork>(&context.memory.apply.work);
+  if (work == nullptr || !holds_alternative<rpc::AuthRequest>(work->entry.request)) return false;
   if (!context.has_correction(Correction::IdleAuthEntriesSaveNoIndex)) return false;
   return !context.memory.backend.has_puts_in_tx();
+}
+
+const rpc::Request* request_outside_kv(const ApplyWork& work) {
+  if (const auto* service = get_if<ServiceWork>(&work)) return &service->entry.request;
+  const auto* revocation = get_if<RevocationWork>(&work);
+  return revocation != nullptr ? &revocation->entry.request : nullptr;
 }
 
 }  // namespace
 
 void save_index_in_transaction(Context& context, bool in_store) {
   const ApplyLane& lane = context.memory.apply;
-  const EndingEntry entry{
-      .index = context.memory.applying,
-      .request = lane.work == ApplyLane::Work::Operations ? nullptr : &lane.request.request,
-      .changed_keys = in_store ? lane.cursor.txn.changes.size() : 0,
-      .is_refused = lane.error.has_value() || leaves_auth_unchanged(context)};
+  const EndingEntry entry{.index = context.memory.applying,
+                          .request = request_outside_kv(lane.work),
+                          .changed_keys = in_store ? lane.cursor.txn.changes.size() : 0,
+                          .is_refused = lane.error.has_value() || leaves_auth_unchanged(context)};
   const switches::BugScope bugs(context.behavior().bugs);
   if (must_save_index(entry)) save_consistent_index(context);
 }

@@ -44,7 +44,7 @@ constexpr auto kFieldNames = std::to_array<StateName>({
     {"raft.state.messages[*]", "outgoing message"},
     {"raft.state.after_append[*]", "outgoing reply"},
     {"apply.error", "error for the entry"},
-    {"apply.keys[0]", "first key to delete"},
+    {"apply.work.keys[0]", "first key to delete"},
     {"handlers[*].error", "error for the request"},
     {"handlers[*].who.username", "user for the request"},
     {"handlers[*].response.TTL", "TTL in the response"},

@@ -89,8 +89,8 @@ std::optional<MapWire> wire_into(flow::RunFlow& run, std::size_t number,
   if (step.work == flow::PhaseWork::Fsync) return MapWire::Fsync;
   if (step.work == flow::PhaseWork::Apply) {
     const sim::World before = run.world_at(number - 1);
-    const bool is_service =
-        before.member(step.goroutine.at.no).running().apply.work == server::ApplyLane::Work::Whole;
+    const bool is_service = holds_alternative<server::ServiceWork>(
+        before.member(step.goroutine.at.no).running().apply.work);
     return is_service ? MapWire::ChangeService : MapWire::Change;
   }
   if (!step.cause) return std::nullopt;

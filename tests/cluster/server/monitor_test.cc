@@ -261,7 +261,7 @@ TEST(SnapshotStream, SendsTheBackendFileInChunksFollowedByA32ByteTrailer) {
 TEST(ApplyTrace, AFastEntryIsNotTraced) {
   World world = alone();
   ASSERT_EQ(ask(world, put_under("k", LeaseId(0))), "ok");
-  EXPECT_TRUE(memory(world, 1).apply.traces.empty());
+  EXPECT_TRUE(memory(world, 1).apply.slow_entries.traces.empty());
 }
 
 TEST(ApplyTrace, AFailedApplyOverTheWarningThresholdIsTracedWithItsErrorAndIndexes) {
@@ -271,8 +271,8 @@ TEST(ApplyTrace, AFailedApplyOverTheWarningThresholdIsTracedWithItsErrorAndIndex
   ASSERT_EQ(ask(world, put_under("k", LeaseId(0))), "ok");
   ASSERT_NE(ask(world, put_under("k", LeaseId(99))), "ok");
   const VolatileState& volatile_state = memory(world, 1);
-  ASSERT_GE(volatile_state.apply.traces.size(), 2U);
-  const ApplyTrace last = volatile_state.apply.traces.back();
+  ASSERT_GE(volatile_state.apply.slow_entries.traces.size(), 2U);
+  const ApplyTrace last = volatile_state.apply.slow_entries.traces.back();
   EXPECT_EQ(last.request, "put");
   EXPECT_EQ(last.error, "etcdserver: requested lease not found");
   EXPECT_EQ(last.applied, last.index) << "the applied index moves whatever the outcome";

@@ -252,14 +252,14 @@ TEST_F(SourceViews, ABugIsFoldedUnlessItIsOpenedOrOn) {
   const auto shows_bug = [&] {
     return has(picture("source").text_twin(), "bug_commit_half_of_txn(");
   };
-  apply("source", "lookup make_one_change");
+  apply("source", "lookup run_one_operation");
   EXPECT_FALSE(shows_bug());
   click("source", "does not run: bug TxnEndBeforePanic is off");
   EXPECT_TRUE(shows_bug());
   click("source", "Fold the code");
   EXPECT_FALSE(shows_bug());
   console_.run("cluster 1 --bug txn_end_before_panic");
-  apply("source", "lookup make_one_change");
+  apply("source", "lookup run_one_operation");
   EXPECT_TRUE(shows_bug());
   apply("source", "lookup bug_commit_half_of_txn");
   EXPECT_EQ(picture("source").subtitle, "core/cluster/server/simulator/bugs.cc");

@@ -52,7 +52,9 @@ std::optional<LoginPhase> login_call(Context& context, std::uint64_t no, Handler
       if (!propose(context, no, handler, handler.request)) return LoginPhase::Answer;
       return LoginPhase::WaitApply;
 
-    case LoginPhase::WaitApply:  // runs only at the deadline; wake_handler leads to Confirm
+    case LoginPhase::WaitApply:  // waits for wake_handler, or the deadline
+      if (has_outcome(context, handler))
+        return handler.error ? LoginPhase::Answer : LoginPhase::Confirm;
       return refuse(handler, stop_waiting(context, handler));
 
     // A new password may have got into the log ahead of our entry. The old one would then have bought a valid token,
@@ -89,7 +91,8 @@ std::optional<AuthPhase> auth_call(Context& context, std::uint64_t no, HandlerLa
       if (!propose(context, no, handler, handler.request)) return AuthPhase::Answer;
       return AuthPhase::WaitApply;
 
-    case AuthPhase::WaitApply:  // runs only at the deadline; wake_handler leads to Answer
+    case AuthPhase::WaitApply:  // waits for wake_handler, or the deadline
+      if (has_outcome(context, handler)) return AuthPhase::Answer;
       return refuse(handler, stop_waiting(context, handler));
 
     case AuthPhase::Answer: send_answer(context, handler); break;

@@ -25,8 +25,6 @@ struct LoginCall {
   std::optional<std::uint64_t>
       password_revision;  // the auth revision at which the password was right
 
-  static Phase after_apply() { return Phase::Confirm; }
-
   ORRERY_FIELDS(phase, password_revision);
   friend bool operator==(const LoginCall&, const LoginCall&) = default;
 };
@@ -35,8 +33,6 @@ using LoginPhase = LoginCall::Phase;
 struct AuthCall {
   enum class [[nodiscard]] Phase : std::uint8_t { Admit, Propose, WaitApply, Answer };
   Phase phase = Phase::Admit;
-
-  static Phase after_apply() { return Phase::Answer; }
 
   ORRERY_FIELDS(phase);
   friend bool operator==(const AuthCall&, const AuthCall&) = default;

@@ -44,10 +44,8 @@ void cancel_call(Context& context, const Address& client, std::uint64_t call) {
   for (const auto& [no, known] : memory.handlers) {
     if (known.client != client || known.call != call) continue;
     if (!is_cancelable(phase_of(known))) return;
-    HandlerLane& handler = *memory.handlers.edit(no);
-    if (phase_of(handler) == CallPhase::WaitApply) memory.waiters.erase(handler.request_id);
-    refuse(handler, Errc::Canceled);
-    return resume_at_answer(context.member, no);
+    if (phase_of(known) == CallPhase::WaitApply) memory.waiters.erase(known.request_id);
+    return cancel_handler(context.member, no, Errc::Canceled);
   }
 }
 
@@ -59,9 +57,7 @@ bool expire_call(Member& member, const Address& client, std::uint64_t call) {
   for (const auto& [no, known] : member.running().handlers) {
     if (known.client != client || known.call != call || phase_of(known) != CallPhase::Propose)
       continue;
-    HandlerLane& handler = *member.edit_running().handlers.edit(no);
-    refuse(handler, Errc::Timeout);
-    resume_at_answer(member, no);
+    cancel_handler(member, no, Errc::Timeout);
     return true;
   }
   return false;

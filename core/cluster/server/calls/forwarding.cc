@@ -29,6 +29,17 @@ std::int64_t revision_to_report(const Context& context, const HandlerLane& handl
   return holds_alternative<rpc::ClusterRequest>(handler.request) ? 0 : revision;
 }
 
+// The response gets this member's header, since it is this member that the client has called.
+void pass_on_answer(const Context& context, HandlerLane& handler, const CallAnswer& answer) {
+  leader_wait_of(handler)->is_answered = true;
+  handler.error = answer.error;
+  if (answer.error) return;
+  const std::int64_t revision = revision_to_report(context, handler);
+  handler.response = answer.response;
+  rpc::ResponseHeader* top = rpc::edit_header(handler.response);
+  if (top != nullptr) *top = header(context, revision);
+}
+
 Errc why_not_forwarded(const Context& context) {
   if (!context.has_correction(Correction::ForwardingReportsNoLeader)) return Errc::Timeout;
   return context.memory.seen_leader == NodeId(0) ? Errc::NoLeader : Errc::Timeout;
@@ -156,10 +167,10 @@ Readiness forward_readiness(const ConstContext& context, const HandlerLane& hand
   return ready_at(handler.deadline);
 }
 
-// The answer moves the handler out of WaitPeer. Until it comes, only the time to ask again can run it.
+// A handler that gets its answer goes on at once, so the simulator has to schedule only the time to ask again.
 Readiness peer_answer_readiness(const HandlerLane& handler) {
   const LeaderWait& wait = *leader_wait_of(handler);
-  const bool has_answer = phase_of(handler) != CallPhase::WaitPeer;
+  const bool has_answer = wait.is_answered;
   /// Go on only if the leader has answered. No answer counts but that of `wait.forwarded_to.no`.
   if (!has_answer) return ready_at(wait.retry_at);
   return kReady;
@@ -174,13 +185,8 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   // That member is no longer the leader. The next retry goes to its successor.
   if (answer.error && answer.error->code == Errc::NotLeader) return;
   if (was_apply_behind(context, *handler, answer)) return;
-  resume_at_answer(context.member, answer.call);
-  handler->error = answer.error;
-  if (answer.error) return;
-  const std::int64_t revision = revision_to_report(context, *handler);
-  handler->response = answer.response;
-  rpc::ResponseHeader* top = rpc::edit_header(handler->response);
-  if (top != nullptr) *top = header(context, revision);
+  pass_on_answer(context, *handler, answer);
+  end_wait(context, answer.call);
 }
 
 }  // namespace orrery::server

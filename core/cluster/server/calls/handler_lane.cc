@@ -67,6 +67,10 @@ void run_handler(Context& context, std::uint64_t no) {
   }
 }
 
+void end_wait(Context& context, std::uint64_t no) {
+  run_handler(context, no);
+}
+
 // -- The start of every call
 
 bool admit(Context& context, std::uint64_t no, HandlerLane& handler) {
@@ -104,9 +108,9 @@ ToAnswer refuse(HandlerLane& handler, Errc why) {
   return refuse(handler, fail(why).error());
 }
 
-void resume_at_answer(Member& member, std::uint64_t no) {
+void cancel_handler(Member& member, std::uint64_t no, Errc why) {
   HandlerLane& handler = *member.edit_running().handlers.edit(no);
-  visit([](auto& call) { call.phase = ToAnswer(); }, handler.kind);
+  visit([&](auto& call) { call.phase = refuse(handler, why); }, handler.kind);
   member.touch({.kind = LaneKind::Handler, .no = no});
 }
 

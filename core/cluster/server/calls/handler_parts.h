@@ -27,8 +27,10 @@ struct ToAnswer {
 ToAnswer answer(HandlerLane& handler, rpc::Response response);
 ToAnswer refuse(HandlerLane& handler, Error error);
 ToAnswer refuse(HandlerLane& handler, Errc why);
-// Ends a handler's wait from outside, like a send on a channel in its select. Its next phase is Answer.
-void resume_at_answer(Member& member, std::uint64_t no);
+// What the handler waits for has come. Its case for that wait now chooses the next phase (lane.h).
+void end_wait(Context& context, std::uint64_t no);
+// The client has given up, which cancels the call wherever it waits. It only has to clean up, in its Answer phase.
+void cancel_handler(Member& member, std::uint64_t no, Errc why);
 void send_answer(Context& context, HandlerLane& handler);
 // A main function returns this in place of a phase when the goroutine ends.
 inline constexpr std::nullopt_t kDone = std::nullopt;

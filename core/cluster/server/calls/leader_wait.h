@@ -23,8 +23,9 @@ struct LeaderWait {
   Nanos retry_at;        // when the current wait ends at the latest
   std::optional<Nanos> dials_until;  // set while it tries to connect to `forwarded_to`
   bool was_hanging = false;          // at the last look, that member could not answer
+  bool is_answered = false;          // it has, and its answer is now the call's
 
-  ORRERY_FIELDS(awaited, forwarded_to, retry_at, dials_until, was_hanging);
+  ORRERY_FIELDS(awaited, forwarded_to, retry_at, dials_until, was_hanging, is_answered);
   friend bool operator==(const LeaderWait&, const LeaderWait&) = default;
 };
 

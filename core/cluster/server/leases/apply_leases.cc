@@ -44,11 +44,13 @@ void move_lease(Context& context, const mvccpb::KeyValue& kv) {
 //   erase the lease                                          revoke_next, one last time
 //
 // The apply loop runs in atomic steps, called phases. It makes one of these calls in each, and keeps the list in
-// `lane.keys` in between. Since it is one transaction, no reader sees only some of the keys gone.
+// a RevocationWork in between. Since it is one transaction, no reader sees only some of the keys gone.
 
-ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
+ApplyPhase plan_revocation(Context& context, const rpc::InternalRequest& entry) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
+  const auto& request = *lease_request<rpc::LeaseRevokeRequest>(entry.request);
+  lane.work = RevocationWork{entry};
   // A revocation that was thought lost, and proposed again, can be in the log twice.
   /// Go on only if the lease exists.
   if (!memory.lessor.leases().contains(request.id)) {
@@ -57,29 +59,27 @@ ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& requ
   std::vector<Blob> keys = memory.lessor.keys_of(request.id);
   /// Bug #6558: each member deletes the keys in an order of its own. That matters if `keys.size()` is above 1.
   if (context.has_bug(Bug::LeaseRevokeUnsorted)) bug_shuffle_keys(context, keys);
-  lane.keys = {};
   // Nothing else will ever delete these keys, so without this a dead client would hold its lock forever.
   if (follows(SafetyRule::RevokeDeletesKeys)) {
-    for (const Blob& key : keys) lane.keys.push_back(key);
+    for (const Blob& key : keys) get<RevocationWork>(lane.work).keys.push_back(key);
   }
-  lane.work = ApplyLane::Work::Revocation;
   lane.cursor = {};
   lane.cursor.txn = memory.store.begin_write();
   return ApplyPhase::TakeTx;  // which locks the backend, and leads on to revoke_next
 }
 
-Writes revoke_next(Context& context) {
+Writes revoke_next(Context& context, RevocationWork& work) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
-  if (!lane.keys.empty()) {
-    const Blob key = lane.keys.front();
-    lane.keys.drop_front(1);
+  if (!work.keys.empty()) {
+    const Blob key = work.keys.front();
+    work.keys.drop_front(1);
     const bool deleted = memory.store.delete_key(memory.backend, lane.cursor.txn, key);
     memory.lessor.attach(key, LeaseId(0));
     if (deleted) note_change(context, lane.cursor.txn.changes.back());
     return Writes::Remain;
   }
-  const LeaseId id = lease_request<rpc::LeaseRevokeRequest>(lane.request.request)->id;
+  const LeaseId id = lease_request<rpc::LeaseRevokeRequest>(work.entry.request)->id;
   memory.lessor.erase(memory.backend, id);
   touch_renewals(context);  // a renewal that came too late has been waiting for this
   return Writes::Done;

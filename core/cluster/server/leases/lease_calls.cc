@@ -106,8 +106,8 @@ std::optional<LeaseQueryPhase> lease_query_call(Context& context, std::uint64_t 
       return forwarding == Forwarding::Waits ? LeaseQueryPhase::WaitPeer : LeaseQueryPhase::Answer;
     }
 
-    case LeaseQueryPhase::WaitPeer:  // runs only to ask again; the answer leads to Answer
-      return LeaseQueryPhase::Forward;
+    case LeaseQueryPhase::WaitPeer:  // waits for the leader's answer, or the time to ask again
+      return call.wait.is_answered ? LeaseQueryPhase::Answer : LeaseQueryPhase::Forward;
 
     case LeaseQueryPhase::Serve:  // waits while the backend commits
       if (wants_list) return answer(handler, rpc::LeaseResponse(list_leases(context)));

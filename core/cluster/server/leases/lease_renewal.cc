@@ -104,14 +104,16 @@ std::optional<RenewPhase> renew_call(Context& context, std::uint64_t no, Handler
       return RenewPhase::Admit;
     case RenewPhase::Forward:  // waits for a leader, or the deadline
       return forward_renewal(context, no, handler, call);
-    case RenewPhase::WaitPeer:  // runs only if it is time to ask again; the answer leads to Answer
-      return RenewPhase::Forward;
+    case RenewPhase::WaitPeer:  // waits for the leader's answer, or the time to ask again
+      return call.wait.is_answered ? RenewPhase::Answer : RenewPhase::Forward;
     case RenewPhase::WaitRevoked:  // waits for the revocation, a demotion or the deadline
       return RenewPhase::Renew;
     case RenewPhase::Propose:  // waits for a leader, or the deadline
       if (!propose(context, no, handler, cleared_checkpoint(id))) return RenewPhase::Answer;
       return RenewPhase::WaitApply;
-    case RenewPhase::WaitApply:  // runs only at the deadline; wake_handler leads to Refresh
+    case RenewPhase::WaitApply:  // waits for wake_handler, or the deadline
+      if (has_outcome(context, handler))
+        return handler.error ? RenewPhase::Answer : RenewPhase::Refresh;
       return refuse(handler, stop_waiting(context, handler));
   }
   return kDone;

@@ -32,8 +32,6 @@ struct RenewCall {
   LeaderWait wait;
   bool clears_checkpoint = false;  // it goes through the log on its way to Refresh
 
-  static Phase after_apply() { return Phase::Refresh; }
-
   ORRERY_FIELDS(phase, wait, clears_checkpoint);
   friend bool operator==(const RenewCall&, const RenewCall&) = default;
 };

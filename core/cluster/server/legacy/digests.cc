@@ -108,6 +108,28 @@ Digest RaftLane::digest() const {
   return out;
 }
 
+// Digests number the kind of the last entry that took the batch tx lock, even while a later entry is being applied.
+void update_stored_work(ApplyLane& lane) {
+  if (lane.phase != ApplyLane::Phase::TakeTx) return;
+  lane.stored_work = 0;
+  if (holds_alternative<RevocationWork>(lane.work)) lane.stored_work = 1;
+  if (holds_alternative<ServiceWork>(lane.work)) lane.stored_work = 2;
+}
+
+Digest ApplyLane::digest() const {
+  static const RevocationWork nothing{};
+  const rpc::InternalRequest* entry = request_entry_of(work);
+  const auto* revocation = get_if<RevocationWork>(&work);
+  const auto* service = get_if<ServiceWork>(&work);
+  Digest out = continued(0, phase, jobs, next_entry, jobs_taken, jobs_done, installed_job);
+  out = continued(out, request_id, stored_work, entry != nullptr ? *entry : nothing.entry,
+                  revocation != nullptr ? revocation->keys : nothing.keys);
+  out = continued(out, holds_alternative<CompactionWork>(work), over_quota,
+                  service != nullptr && service->forces_commit);
+  out = continued(out, cursor, notify, error, response, commit, install);
+  return continued(out, slow_entries.began, slow_entries.request, slow_entries.traces);
+}
+
 // The read lane has only errors with etcd's own message. A handler that gets an error is always touched.
 void hash_prose(Member& member) {
   VolatileState& memory = member.running_;

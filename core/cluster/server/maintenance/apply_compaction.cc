@@ -6,17 +6,16 @@
 namespace orrery::server {
 
 // No key changes, so there are no watchers to tell. But we write a note to the backend, and need its lock.
-ApplyPhase plan_compaction(ApplyLane& lane) {
-  lane.work = ApplyLane::Work::Operations;
-  lane.schedules_compaction = true;
+ApplyPhase plan_compaction(ApplyLane& lane, const rpc::InternalRequest& entry) {
+  lane.work = CompactionWork{entry};
   return ApplyPhase::TakeTx;
 }
 
 // The apply loop commits the note before it releases the lock, so it is on disk before the job can delete a record.
-void schedule_compaction(Context& context) {
+void schedule_compaction(Context& context, const CompactionWork& work) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
-  const auto& request = get<rpc::CompactionRequest>(lane.request.request);
+  const auto& request = get<rpc::CompactionRequest>(work.entry.request);
   const auto job = memory.store.schedule_compaction(memory.backend, request.revision);
   if (job) {
     // A client that asks for a physical compaction wants no answer until the records are gone.
@@ -31,8 +30,9 @@ void schedule_compaction(Context& context) {
 }
 
 bool is_answered_by_compact_lane(const ApplyLane& lane) {
-  return lane.schedules_compaction && !lane.error &&
-         get<rpc::CompactionRequest>(lane.request.request).physical;
+  const auto* work = get_if<CompactionWork>(&lane.work);
+  return work != nullptr && !lane.error &&
+         get<rpc::CompactionRequest>(work->entry.request).physical;
 }
 
 }  // namespace orrery::server

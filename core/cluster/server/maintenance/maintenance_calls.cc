@@ -259,8 +259,9 @@ std::optional<MaintenancePhase> maintenance_call(Context& context, std::uint64_t
       if (!propose(context, no, handler, proposal)) return MaintenancePhase::Answer;
       return MaintenancePhase::WaitApply;
     }
-    case MaintenancePhase::WaitApply:  // runs only at the deadline
-      return refuse(handler, stop_waiting(context, handler));
+    case MaintenancePhase::WaitApply:  // waits for wake_handler, or the deadline
+      if (!has_outcome(context, handler)) return refuse(handler, stop_waiting(context, handler));
+      return call.downgrade && !handler.error ? MaintenancePhase::Serve : MaintenancePhase::Answer;
 
     // MoveLeader, Defragment and Snapshot. Each of these phases repeats until its work is done.
     case MaintenancePhase::WaitLeader:  // waits for the next tick

@@ -53,8 +53,6 @@ struct MaintenanceCall {
   std::optional<DefragFrame> defrag;
   std::optional<SnapshotStream> snapshot;
 
-  Phase after_apply() const { return downgrade ? Phase::Serve : Phase::Answer; }
-
   ORRERY_FIELDS(phase, over_quota_request, downgrade, next_look, defrag, snapshot);
   friend bool operator==(const MaintenanceCall&, const MaintenanceCall&) = default;
 };

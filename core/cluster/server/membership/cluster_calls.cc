@@ -288,17 +288,19 @@ std::optional<ClusterPhase> cluster_call(Context& context, std::uint64_t no, Han
       if (forwarding == Forwarding::NotNeeded) return ClusterPhase::Admit;
       return forwarding == Forwarding::Waits ? ClusterPhase::WaitPeer : ClusterPhase::Answer;
     }
-    case ClusterPhase::WaitPeer:  // runs only to ask again; the answer leads to Answer
-      return ClusterPhase::Forward;
+    case ClusterPhase::WaitPeer:  // waits for the leader's answer, or the time to ask again
+      return call.wait.is_answered ? ClusterPhase::Answer : ClusterPhase::Forward;
 
     case ClusterPhase::Propose: {  // waits for a leader, or the deadline
-      const Proposal proposal = call.change ? Proposal(*call.change) : Proposal(handler.request);
+      const ProposedEntry proposal =
+          call.change ? ProposedEntry(*call.change) : ProposedEntry(handler.request);
       if (!propose(context, no, handler, proposal)) return ClusterPhase::Answer;
       return ClusterPhase::WaitApply;
     }
 
-    case ClusterPhase::WaitApply:  // runs only at the deadline; wake_handler leads to Serve
-      return refuse(handler, stop_waiting(context, handler));
+    case ClusterPhase::WaitApply:  // waits for wake_handler, or the deadline
+      if (!has_outcome(context, handler)) return refuse(handler, stop_waiting(context, handler));
+      return call.change && !handler.error ? ClusterPhase::Serve : ClusterPhase::Answer;
 
     // Only for a linearizable list
     case ClusterPhase::WaitRead:  // waits until read_loop releases its round, perhaps with an error

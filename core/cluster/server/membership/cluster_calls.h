@@ -35,8 +35,6 @@ struct ClusterCall {
   std::optional<raftpb::ConfChange> change;
   LeaderWait wait;
 
-  Phase after_apply() const { return change ? Phase::Serve : Phase::Answer; }
-
   ORRERY_FIELDS(phase, change, wait);
   friend bool operator==(const ClusterCall&, const ClusterCall&) = default;
 };

@@ -195,14 +195,16 @@ Readiness read_readiness(const ConstContext& context) {
 }
 
 // The old leader will never answer, so the round had better fail now than at its deadline. Normally the goroutine is
-// already parked in its select, and this news decides the case at once.
+// already parked in its select, and this news wakes it before any answer that has come with it.
 void notify_leader_changed(Context& context) {
-  ReadLane& lane = context.memory.read;
+  VolatileState& memory = context.memory;
+  ReadLane& lane = memory.read;
   if (lane.phase != ReadPhase::WaitIndex) return;
   lane.leader_changed = true;
-  if (context.member.select_choices().read() == ReadCase::LeaderChanged) {
-    lane.phase = fail_round(lane, Errc::LeaderChanged);
-  }
+  if (context.member.select_choices().read() != ReadCase::LeaderChanged) return;
+  auto later_answers = std::exchange(memory.read_states, {});
+  lane.phase = read_loop(context, lane);
+  memory.read_states = std::move(later_answers);
 }
 
 }  // namespace orrery::server

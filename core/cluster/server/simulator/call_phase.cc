@@ -48,6 +48,14 @@ struct PhaseName {
   }
 };
 
+template <class Wait, class Kind>
+Wait* leader_wait_in(Kind& kind) {
+  if (auto* call = get_if<RenewCall>(&kind)) return &call->wait;
+  if (auto* call = get_if<LeaseQueryCall>(&kind)) return &call->wait;
+  if (auto* call = get_if<ClusterCall>(&kind)) return &call->wait;
+  return nullptr;
+}
+
 }  // namespace
 
 CallPhase phase_of(const HandlerLane& handler) {
@@ -55,10 +63,11 @@ CallPhase phase_of(const HandlerLane& handler) {
 }
 
 const LeaderWait* leader_wait_of(const HandlerLane& handler) {
-  if (const auto* call = get_if<RenewCall>(&handler.kind)) return &call->wait;
-  if (const auto* call = get_if<LeaseQueryCall>(&handler.kind)) return &call->wait;
-  if (const auto* call = get_if<ClusterCall>(&handler.kind)) return &call->wait;
-  return nullptr;
+  return leader_wait_in<const LeaderWait>(handler.kind);
+}
+
+LeaderWait* leader_wait_of(HandlerLane& handler) {
+  return leader_wait_in<LeaderWait>(handler.kind);
 }
 
 const HeldRead* held_read_of(const HandlerLane& handler) {

@@ -36,6 +36,7 @@ CallPhase phase_of(const HandlerLane& handler);
 
 // Each returns null if the handler has no such part.
 const LeaderWait* leader_wait_of(const HandlerLane& handler);
+LeaderWait* leader_wait_of(HandlerLane& handler);
 const HeldRead* held_read_of(const HandlerLane& handler);
 const DefragFrame* defrag_of(const HandlerLane& handler);
 // The backend commit with which a defragmentation or a backup begins.

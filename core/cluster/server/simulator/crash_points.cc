@@ -229,7 +229,7 @@ bool holds(const Member& member, const LaneId& lane, Also also, const Settings& 
     case Also::LastBatch: return finishes(memory, settings);
     case Also::AfterLastBatch: return memory.compact.last_batch_done;
     case Also::AfterBatch: return !memory.compact.last_batch_done;
-    case Also::ForCompaction: return memory.apply.schedules_compaction;
+    case Also::ForCompaction: return holds_alternative<CompactionWork>(memory.apply.work);
     case Also::ConfChange: return next_is_conf_change(memory.apply);
     case Also::Normal: return !memory.apply.jobs.empty() && !next_is_conf_change(memory.apply);
     case Also::WithSnapshot: return !memory.raft_lane.ready->snapshot.empty();

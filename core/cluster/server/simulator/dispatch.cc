@@ -80,7 +80,9 @@ void run_lane(Context& context, const LaneId& lane) {
   switch (lane.kind) {
     case LaneKind::Node: return tick_loop(context);
     case LaneKind::Raft: memory.raft_lane.phase = raft_loop(context, memory.raft_lane); return;
-    case LaneKind::Apply: memory.apply.phase = apply_loop(context, memory.apply); return;
+    case LaneKind::Apply:
+      memory.apply.phase = apply_loop(context, memory.apply);
+      return update_stored_work(memory.apply);
     case LaneKind::Commit: return commit_loop(context);
     case LaneKind::Compact: memory.compact.phase = compact_loop(context, memory.compact); return;
     case LaneKind::SyncWatchers:

@@ -23,6 +23,9 @@
 // picks one of the lanes that are ready. Readiness changes nothing, so the debugger can call it too, to explain why a
 // lane is stuck. A lane that waits for several things, like a Go select, is ready as soon as one of them has happened.
 //
+// Only a lane's own main function chooses its next phase. Another lane may leave it a result and wake it. If the case
+// that waits for this does nothing but choose, it runs right then, and takes no step of its own.
+//
 //   from: etcd server; each lane's header names its goroutine
 #pragma once
 

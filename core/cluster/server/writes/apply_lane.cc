@@ -21,12 +21,12 @@ const raftpb::Entry& current_entry(const ApplyLane& lane) {
 // Clears what the previous entry has left in the lane, and returns the entry to apply now.
 raftpb::Entry begin_entry(const Context& context, ApplyLane& lane) {
   lane.request_id = 0;
-  lane.request = {};
+  lane.work = NoWork{};
   lane.response = {};
   lane.error.reset();
-  lane.over_quota = lane.schedules_compaction = lane.force_commit = false;
-  lane.what.clear();
-  lane.began = context.now();
+  lane.over_quota = false;
+  lane.slow_entries.request.clear();
+  lane.slow_entries.began = context.now();
   return current_entry(lane);
 }
 
@@ -34,8 +34,7 @@ raftpb::Entry begin_entry(const Context& context, ApplyLane& lane) {
 
 // A put is one change: its record goes into the batch, and its revision into the index that maps each key
 // to its revisions. step() calls Store::put for that. A transaction may be many changes. Readers see none of them yet.
-Writes make_one_change(Context& context, ApplyLane& lane) {
-  if (!is_key_value_request(lane)) return change_other(context);
+Writes run_one_operation(Context& context, ApplyLane& lane) {
   VolatileState& memory = context.memory;
   const auto step = memory.store.step(memory.backend, lane.cursor);
   // Planning has found every error that is the request's fault. This one is the member's own, and its peers will apply
@@ -50,6 +49,18 @@ Writes make_one_change(Context& context, ApplyLane& lane) {
     move_lease(context, *step->change);  // the key now belongs to the lease that it names, if any
   }
   return step->done ? Writes::Done : Writes::Remain;
+}
+
+Writes make_one_change(Context& context, ApplyLane& lane) {
+  if (holds_alternative<KeyValueWork>(lane.work)) return run_one_operation(context, lane);
+  if (auto* revocation = get_if<RevocationWork>(&lane.work))
+    return revoke_next(context, *revocation);
+  if (const auto* compaction = get_if<CompactionWork>(&lane.work)) {
+    schedule_compaction(context, *compaction);
+  } else {
+    apply_service(context, get<ServiceWork>(lane.work));
+  }
+  return Writes::Done;
 }
 
 // -- Notify and SendWatch
@@ -73,7 +84,7 @@ void send_to_one_watcher(Context& context, ApplyLane& lane) {
 
 // Advances the store's revision, and builds the response.
 void finish_transaction(mvcc::Store& store, ApplyLane& lane) {
-  if (lane.work == ApplyLane::Work::Operations) {
+  if (holds_alternative<KeyValueWork>(lane.work)) {
     lane.response = store.finish(lane.cursor).response;
   } else {
     store.end_write(lane.cursor.txn);
@@ -87,12 +98,13 @@ void finish_transaction(mvcc::Store& store, ApplyLane& lane) {
 
 // True for a put, and for whatever else has made its changes one by one in a transaction of the store.
 bool has_open_transaction(const ApplyLane& lane) {
-  return lane.work != ApplyLane::Work::Whole && !lane.schedules_compaction;
+  return holds_alternative<KeyValueWork>(lane.work) || holds_alternative<RevocationWork>(lane.work);
 }
 
 // False for a put, which can stay in the batch for a while. A compaction is one of the few requests that cannot.
 bool forces_commit(const ApplyLane& lane) {
-  return lane.force_commit || (lane.schedules_compaction && !lane.error);
+  if (const auto* service = get_if<ServiceWork>(&lane.work)) return service->forces_commit;
+  return holds_alternative<CompactionWork>(lane.work) && !lane.error;
 }
 
 // Today the next backend commit saves the consistent index. In etcd 3.4, each entry must see to that itself.
@@ -257,7 +269,7 @@ Readiness apply_readiness(const ConstContext& context) {
 }
 
 bool needs_store_lock(const ApplyLane& lane) {
-  if (lane.phase == ApplyPhase::TakeTx) return lane.schedules_compaction;
+  if (lane.phase == ApplyPhase::TakeTx) return holds_alternative<CompactionWork>(lane.work);
   if (lane.install) return lane.install->phase == InstallFrame::Phase::Store;
   return !lane.commit &&
          (lane.phase == ApplyPhase::CommitFirst || lane.phase == ApplyPhase::CommitMerge);

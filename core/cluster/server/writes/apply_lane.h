@@ -42,10 +42,10 @@
 // The client has its answer before the backend has anything on disk (backend_commit.h). That is safe, because a
 // majority has the entry in its WAL, and a member that crashes now will apply it again.
 //
-// apply_lane.cc has the loop, and apply_plan.cc the planning in Begin. A put needs nothing else. The entries about
-// leases, users and members are applied in those subjects' folders, and snapshots in snapshots/apply_snapshots.cc.
+// apply_lane.cc has the loop, and apply_plan.cc the planning in Begin. A put needs nothing else. apply_work.h lists
+// the other kinds of request, and snapshots are in snapshots/apply_snapshots.cc.
 //
-//   also in: simulator/lane.cc
+//   also in: simulator/lane.cc, legacy/digests.cc
 //   from: etcd server/etcdserver/server.go (applyAll)
 #pragma once
 
@@ -68,6 +68,7 @@
 #include "server/snapshots/snapshot_install.h"
 #include "server/startup/cluster_plan.h"
 #include "server/writes/apply_trace.h"
+#include "server/writes/apply_work.h"
 #include "server/writes/backend_commit.h"
 #include "watch/store.h"
 
@@ -109,40 +110,28 @@ struct ApplyLane {
   std::uint64_t next_entry = 0;          // the position of the current entry in that job
   std::uint64_t jobs_taken = 0;          // the number of the newest job that was handed over
   std::uint64_t jobs_done = 0;           // and of the newest that is finished
+  std::uint64_t installed_job = 0;       // and of the newest whose snapshot was installed
 
   // -- The current entry
   std::uint64_t request_id = 0;  // by which its handler is found; 0 if it holds no request
-  mvcc::TxnCursor cursor;        // its plan, and the changes made so far
+  ApplyWork work;                // what kind of request that is (apply_work.h)
+  mvcc::TxnCursor cursor;        // its transaction of the store: the plan, and the changes so far
   watch::NotifyPlan notify;      // the watchers that are still to be told
   rpc::Response response;
-  std::optional<Error> error;         // why it was refused
-  bool over_quota = false;            // it is applied all the same, but answered with NoSpace
-  std::optional<CommitFrame> commit;  // set while this lane commits the backend
+  std::optional<Error> error;  // why it was refused
+  bool over_quota = false;     // it is applied all the same, but answered with NoSpace
 
-  // -- Only for entries other than a put, a delete or a transaction
-  enum class Work : std::uint8_t {
-    Operations,  // Change runs one operation of `cursor`, or schedules a compaction
-    Revocation,  // Change deletes one key of a revoked lease
-    Whole        // Change applies all of a request about leases, users, members or alarms
-  };
-  Work work = Work::Operations;
-  rpc::InternalRequest request;
-  Sequence<Blob> keys;  // in a Revocation, the keys that are still to be deleted
-  bool schedules_compaction = false;
-  bool force_commit = false;  // the backend must be committed before the lock is released
+  // -- Work that takes several phases of its own
+  std::optional<CommitFrame> commit;    // set while this lane commits the backend
+  std::optional<InstallFrame> install;  // set while it installs the leader's snapshot
 
-  // -- Only for a snapshot from the leader
-  std::optional<InstallFrame> install;
-  std::uint64_t installed_job = 0;  // the newest job whose snapshot was installed
-
-  // -- Only for the record of slow entries
-  Nanos began;                  // when the current entry began
-  std::string what;             // the name of its request, if every entry is traced
-  Sequence<ApplyTrace> traces;  // the newest last, at most kTraces
+  // -- Bookkeeping, on which no entry's effect depends
+  SlowEntryLog slow_entries;
+  std::uint8_t stored_work = 0;  // for the digests of saved runs (legacy/digests.cc)
 
   ORRERY_FIELDS(phase, jobs, next_entry, jobs_taken, jobs_done, installed_job, request_id, work,
-                request, keys, schedules_compaction, over_quota, force_commit, cursor, notify,
-                error, response, commit, install, began, what, traces);
+                over_quota, cursor, notify, error, response, commit, install, slow_entries);
+  Digest digest() const;
   friend bool operator==(const ApplyLane&, const ApplyLane&) = default;
 };
 std::string_view to_text(ApplyLane::Phase phase);
@@ -153,5 +142,7 @@ Readiness apply_readiness(const ConstContext& context);
 // Reports whether the lane's next phase must wait until no read transaction is open (simulator/locks.h). A put's never
 // does.
 bool needs_store_lock(const ApplyLane& lane);
+// The simulator calls this after each phase, to keep `stored_work` up to date.
+void update_stored_work(ApplyLane& lane);
 
 }  // namespace orrery::server

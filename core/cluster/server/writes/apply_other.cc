@@ -1,4 +1,4 @@
-// Leads the entries other than a put, a delete or a transaction through the apply lane's Begin and Change phases.
+// Leads the entries other than a put, a delete or a transaction through the apply lane's Begin phase.
 // Their effects are in apply_services.cc, leases/apply_leases.cc and maintenance/apply_compaction.cc.
 //   from: etcd server/etcdserver/apply/uber_applier.go (dispatch), server.go (noSideEffect)
 #include "server/simulator/bugs.h"
@@ -25,35 +25,28 @@ bool writes_backend(const rpc::Request& request) {
   return login == nullptr && !only_reads(request);
 }
 
-ApplyPhase apply_without_lock(Context& context, const rpc::InternalRequest& request) {
-  apply_service(context, request);
+ApplyPhase apply_without_lock(Context& context) {
+  apply_service(context, get<ServiceWork>(context.memory.apply.work));
   return ApplyPhase::Applied;
+}
+
+ApplyPhase plan_service(Context& context, const rpc::InternalRequest& request) {
+  context.memory.apply.work = ServiceWork{request};
+  if (!writes_backend(request.request)) return apply_without_lock(context);
+  /// Bug #14382: listing the alarms takes no lock, so it does not advance the consistent index.
+  if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_takes_no_lock(request.request))
+    return apply_without_lock(context);
+  return ApplyPhase::TakeTx;
 }
 
 }  // namespace
 
-ApplyPhase plan_service(Context& context, const rpc::InternalRequest& request) {
-  if (!writes_backend(request.request)) return apply_without_lock(context, request);
-  /// Bug #14382: listing the alarms takes no lock, so it does not advance the consistent index.
-  if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_takes_no_lock(request.request))
-    return apply_without_lock(context, request);
-  context.memory.apply.work = ApplyLane::Work::Whole;
-  return ApplyPhase::TakeTx;
-}
-
-bool is_key_value_request(const ApplyLane& lane) {
-  return lane.work == ApplyLane::Work::Operations && !lane.schedules_compaction;
-}
-
-Writes change_other(Context& context) {
-  const ApplyLane& lane = context.memory.apply;
-  if (lane.work == ApplyLane::Work::Revocation) return revoke_next(context);
-  if (lane.schedules_compaction) {
-    schedule_compaction(context);
-  } else {
-    apply_service(context, lane.request);
-  }
-  return Writes::Done;
+ApplyPhase plan_other(Context& context, const rpc::InternalRequest& request) {
+  if (holds_alternative<rpc::CompactionRequest>(request.request))
+    return plan_compaction(context.memory.apply, request);
+  if (lease_request<rpc::LeaseRevokeRequest>(request.request) != nullptr)
+    return plan_revocation(context, request);
+  return plan_service(context, request);
 }
 
 }  // namespace orrery::server

@@ -30,13 +30,9 @@ bool fits_quota(const Context& context, const rpc::Request& request);
 bool waits_for_no_space_alarm(Context& context);
 
 // -- apply_other.cc
-// Reports whether the current entry is a put, a delete or a transaction.
-bool is_key_value_request(const ApplyLane& lane);
 bool only_reads(const rpc::Request& request);
-// Plans a request that is one change, which apply_service makes.
-ApplyPhase plan_service(Context& context, const rpc::InternalRequest& request);
-// The Change phase of any entry but a put, a delete or a transaction.
-Writes change_other(Context& context);
+// Plans any request but a put, a delete or a transaction.
+ApplyPhase plan_other(Context& context, const rpc::InternalRequest& request);
 
 // -- apply_auth.cc
 Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
@@ -52,18 +48,18 @@ Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& 
 // -- apply_leases.cc
 Result<rpc::Response> grant_lease(Context& context, const rpc::LeaseGrantRequest& request);
 void move_lease(Context& context, const mvccpb::KeyValue& kv);
-ApplyPhase plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request);
-Writes revoke_next(Context& context);
+ApplyPhase plan_revocation(Context& context, const rpc::InternalRequest& entry);
+Writes revoke_next(Context& context, RevocationWork& work);
 void promote_lessor(Context& context);
 
 // -- apply_compaction.cc
-ApplyPhase plan_compaction(ApplyLane& lane);
-void schedule_compaction(Context& context);
+ApplyPhase plan_compaction(ApplyLane& lane, const rpc::InternalRequest& entry);
+void schedule_compaction(Context& context, const CompactionWork& work);
 // A physical compaction is answered once its records are gone.
 bool is_answered_by_compact_lane(const ApplyLane& lane);
 
 // -- apply_services.cc: applies an entry about leases, users, members or alarms; writes hold the batch tx lock
-void apply_service(Context& context, const rpc::InternalRequest& request);
+void apply_service(Context& context, const ServiceWork& work);
 
 // -- apply_conf_change.cc. `is_new` is false for an entry that the backend already has.
 // Sets the lane's `commit` if the backend must be committed next.

@@ -86,7 +86,7 @@ ApplyPhase decode_and_plan(Context& context, const raftpb::Entry& entry) {
                   StopReason::UnreadableEntry);
   }
   lane.request_id = request->id;
-  if (is_traced(context, Nanos(0))) lane.what = name_of(request->request);
+  if (is_traced(context, Nanos(0))) lane.slow_entries.request = name_of(request->request);
 
   // A few reads, such as those of users and roles, go through the log too. They matter only where their caller waits.
   const bool is_awaited = context.memory.waiters.contains(request->id);
@@ -107,11 +107,7 @@ ApplyPhase check_and_plan(Context& context, const rpc::InternalRequest& request)
 
   const bool compacts = holds_alternative<rpc::CompactionRequest>(request.request);
   if (is_kv(request.request) && !compacts) return plan_operations(context, request.request);
-  lane.request = request;
-  if (compacts) return plan_compaction(lane);
-  if (const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request.request))
-    return plan_revocation(context, *revoke);
-  return plan_service(context, request);
+  return plan_other(context, request);
 }
 
 // -- A put, a delete or a transaction
@@ -125,7 +121,7 @@ ApplyPhase plan_operations(Context& context, const rpc::Request& request) {
     if (plan.error().code == Errc::Corrupt) context.panic(plan.error().detail);
     return refuse(memory.apply, plan.error());
   }
-  memory.apply.work = ApplyLane::Work::Operations;
+  memory.apply.work = KeyValueWork{};
   memory.apply.cursor = memory.store.begin(std::move(*plan));
   return ApplyPhase::TakeTx;
 }

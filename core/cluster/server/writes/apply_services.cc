@@ -110,7 +110,7 @@ Outcome apply_new_password(Context& context, const rpc::AuthUserChangePasswordRe
 // As in etcd, switching auth on or off is committed to the backend at once.
 Outcome apply_auth_switch(Context& context, bool is_on) {
   VolatileState& memory = context.memory;
-  memory.apply.force_commit = true;
+  get<ServiceWork>(memory.apply.work).forces_commit = true;
   if (is_on) return changed<rpc::AuthEnableResponse>(memory.auth.enable(memory.backend));
   memory.auth.disable(memory.backend);
   return rpc::AuthResponse(rpc::AuthDisableResponse{});
@@ -265,8 +265,8 @@ Outcome apply_by_service(Context& context, const rpc::Request& request) {
 }  // namespace
 
 // Leaves the outcome in the lane, from where it reaches the caller if that waits on this member.
-void apply_service(Context& context, const rpc::InternalRequest& request) {
-  const Outcome outcome = apply_by_service(context, request.request);
+void apply_service(Context& context, const ServiceWork& work) {
+  const Outcome outcome = apply_by_service(context, work.entry.request);
   ApplyLane& lane = context.memory.apply;
   if (!outcome) {
     lane.error = outcome.error();

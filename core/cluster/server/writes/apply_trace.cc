@@ -13,19 +13,20 @@ bool is_traced(const Context& context, Nanos took) {
 
 void trace_if_slow(Context& context, const raftpb::Entry& entry) {
   VolatileState& memory = context.memory;
-  ApplyLane& lane = memory.apply;
-  const Nanos took = context.now() - lane.began.value();
+  const ApplyLane& lane = memory.apply;
+  SlowEntryLog& log = memory.apply.slow_entries;
+  const Nanos took = context.now() - log.began.value();
   if (!is_traced(context, took)) return;
-  lane.traces.push_back({.index = entry.index,
-                         .request = lane.what,
-                         .began = lane.began,
-                         .took = took,
-                         .error = lane.error ? lane.error->detail : std::string(),
-                         .committed = memory.raft.log().committed(),
-                         .applied = memory.applied,
-                         .consistent = memory.consistent,
-                         .hashes_prose = context.settings().hashes_prose()});
-  if (lane.traces.size() > kTraces) lane.traces.drop_front(1);
+  log.traces.push_back({.index = entry.index,
+                        .request = log.request,
+                        .began = log.began,
+                        .took = took,
+                        .error = lane.error ? lane.error->detail : std::string(),
+                        .committed = memory.raft.log().committed(),
+                        .applied = memory.applied,
+                        .consistent = memory.consistent,
+                        .hashes_prose = context.settings().hashes_prose()});
+  if (log.traces.size() > kTraces) log.traces.drop_front(1);
   if (!context.effects.noting()) return;
   context.effects.note(text(
       "n{}: apply of entry {} took {} us (committed {}, applied {}, consistent {})",

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <string>
 
+#include "base/containers/sequence.h"
 #include "base/digest.h"
 #include "base/field_reflection.h"
 #include "base/strong_types.h"
@@ -27,5 +28,14 @@ struct ApplyTrace {
 };
 
 inline constexpr std::size_t kTraces = 1000;
+
+struct SlowEntryLog {
+  Nanos began;                  // when the current entry began
+  std::string request;          // the name of its request, if every entry is traced
+  Sequence<ApplyTrace> traces;  // the newest last, at most kTraces
+
+  ORRERY_FIELDS(began, request, traces);
+  friend bool operator==(const SlowEntryLog&, const SlowEntryLog&) = default;
+};
 
 }  // namespace orrery::server

@@ -84,7 +84,8 @@ Result<void> propose_conf_change(Context& context, const HandlerLane& handler,
 }
 
 // A leader's Raft appends the entry, and a follower's forwards it to the leader. Either way the Raft lane gets a Ready.
-Result<void> hand_to_raft(Context& context, const HandlerLane& handler, const Proposal& proposal) {
+Result<void> hand_to_raft(Context& context, const HandlerLane& handler,
+                          const ProposedEntry& proposal) {
   const auto* request = get_if<rpc::Request>(&proposal);
   auto taken = request != nullptr
                    ? propose_request(context, handler, *request)
@@ -109,7 +110,8 @@ bool await_outcome(Context& context, std::uint64_t no, HandlerLane& handler) {
 
 }  // namespace
 
-bool propose(Context& context, std::uint64_t no, HandlerLane& handler, const Proposal& proposal) {
+bool propose(Context& context, std::uint64_t no, HandlerLane& handler,
+             const ProposedEntry& proposal) {
   if (context.now() >= handler.deadline) {
     handler.error = why_timed_out(context, handler);
     return false;
@@ -121,6 +123,11 @@ bool propose(Context& context, std::uint64_t no, HandlerLane& handler, const Pro
     return false;
   }
   return await_outcome(context, no, handler);
+}
+
+// wake_handler removes the waiter as it leaves the outcome.
+bool has_outcome(const Context& context, const HandlerLane& handler) {
+  return !context.memory.waiters.contains(handler.request_id);
 }
 
 // The entry cannot be withdrawn, so it may still be applied later.
@@ -146,9 +153,9 @@ std::optional<WritePhase> write_call(Context& context, std::uint64_t no, Handler
       if (!propose(context, no, handler, handler.request)) return WritePhase::Answer;
       return WritePhase::WaitApply;
 
-    // Normally the apply lane ends this wait, by calling wake_handler below. The case itself runs only if the deadline
-    // comes first.
-    case WritePhase::WaitApply: return refuse(handler, stop_waiting(context, handler));
+    case WritePhase::WaitApply:  // waits for wake_handler, or the deadline
+      if (has_outcome(context, handler)) return WritePhase::Answer;
+      return refuse(handler, stop_waiting(context, handler));
 
     case WritePhase::Answer: send_answer(context, handler); break;
   }
@@ -156,19 +163,6 @@ std::optional<WritePhase> write_call(Context& context, std::uint64_t no, Handler
 }
 
 // -- Waking it
-
-namespace {
-
-// Each kind of call that can be in WaitApply names the phase that follows. For a write, that is Answer.
-void resume_after_apply(Context& context, std::uint64_t no, HandlerLane& handler) {
-  const auto resume = [](auto& call) {
-    if constexpr (requires { call.after_apply(); }) call.phase = call.after_apply();
-  };
-  visit(resume, handler.kind);
-  context.touch_handler(no);
-}
-
-}  // namespace
 
 // The apply lane calls this with the outcome of each entry. Only the member that received the call has a waiter.
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
@@ -183,9 +177,8 @@ void wake_handler(Context& context, std::uint64_t request_id, const std::optiona
   handler->error = error;
   // A renewal's entry only clears a checkpoint, and its client is to get another response.
   if (!holds_alternative<RenewCall>(handler->kind)) handler->response = response;
-  if (error) return resume_at_answer(context.member, no);
-  fill_header(context, handler->response);
-  resume_after_apply(context, no, *handler);
+  if (!error) fill_header(context, handler->response);
+  end_wait(context, no);
 }
 
 // -- What Propose and WaitApply wait for. Either wait ends at the deadline.
@@ -198,7 +191,7 @@ Readiness propose_readiness(const ConstContext& context, const HandlerLane& hand
   return kReady;
 }
 
-// wake_handler moves a handler out of WaitApply as it removes the waiter, so the deadline is all that is left here.
+// A handler that gets its outcome goes on at once, so the deadline is all that the simulator has to schedule.
 Readiness outcome_readiness(const ConstContext& context, const HandlerLane& handler) {
   const VolatileState& memory = context.memory;
   /// Go on only if apply has handed over the answer. It does so when `memory.applied` reaches the call's entry.

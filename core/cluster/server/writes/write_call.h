@@ -18,8 +18,6 @@ struct WriteCall {
   enum class [[nodiscard]] Phase : std::uint8_t { Admit, Propose, WaitApply, Answer };
   Phase phase = Phase::Admit;
 
-  static Phase after_apply() { return Phase::Answer; }
-
   ORRERY_FIELDS(phase);
   friend bool operator==(const WriteCall&, const WriteCall&) = default;
 };
@@ -35,12 +33,15 @@ void wake_handler(Context& context, std::uint64_t request_id, const std::optiona
 // -- The steps that other kinds of call borrow
 
 // A change of membership is the one kind of entry that Raft has to understand.
-using Proposal = OneOf<rpc::Request, raftpb::ConfChange>;
+using ProposedEntry = OneOf<rpc::Request, raftpb::ConfChange>;
 
 bool apply_keeps_up(const Context& context);
 // Runs a Propose phase. Returns true if WaitApply follows. Otherwise it has set the call's outcome.
-bool propose(Context& context, std::uint64_t no, HandlerLane& handler, const Proposal& proposal);
-// Runs a WaitApply phase that has reached its deadline, and returns the error for the client.
+bool propose(Context& context, std::uint64_t no, HandlerLane& handler,
+             const ProposedEntry& proposal);
+// Tells a WaitApply phase what has ended its wait: the apply lane, with a response or an error, or else the deadline.
+bool has_outcome(const Context& context, const HandlerLane& handler);
+// Gives up at the deadline, and returns the error for the client.
 Error stop_waiting(Context& context, const HandlerLane& handler);
 Readiness propose_readiness(const ConstContext& context, const HandlerLane& handler);
 Readiness outcome_readiness(const ConstContext& context, const HandlerLane& handler);

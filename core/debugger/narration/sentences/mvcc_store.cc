@@ -63,9 +63,9 @@ bool compacted(const StepScene& s, SentenceValues& v) {
 bool lease_ends(const StepScene& s, SentenceValues& v) {
   if (applied_entry(s) == nullptr) return false;
   if (s.was->lessor.leases().size() <= s.is->lessor.leases().size()) return false;
-  const auto* revoke = of_leases<rpc::LeaseRevokeRequest>(s.was->apply.request.request);
-  if (revoke == nullptr) return false;
-  v.set("lease", describe_lease(revoke->id));
+  const auto* work = get_if<server::RevocationWork>(&s.was->apply.work);
+  if (work == nullptr) return false;
+  v.set("lease", describe_lease(of_leases<rpc::LeaseRevokeRequest>(work->entry.request)->id));
   return true;
 }
 

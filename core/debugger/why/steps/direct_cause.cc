@@ -28,11 +28,12 @@ bool learns_from_store(const StepScene& s, SentenceValues& /*v*/) {
 
 // An expired lease is revoked by an internal request, which distinguishes expiry from a client's revoke.
 bool lease_expired(const StepScene& s, SentenceValues& /*v*/) {
-  const rpc::Request& request = s.was->apply.request.request;
+  const auto* work = get_if<server::RevocationWork>(&s.was->apply.work);
+  if (work == nullptr) return false;
+  const rpc::Request& request = work->entry.request;
   const auto ends = [&](const auto& row) {
     return row.second.client.no == 0 && row.second.request == request;
   };
-  if (of_leases<rpc::LeaseRevokeRequest>(request) == nullptr) return false;
   for (const server::VolatileState* memory : sim::all_running(s.before)) {
     if (std::ranges::any_of(memory->handlers, ends)) return true;
   }
@@ -41,7 +42,7 @@ bool lease_expired(const StepScene& s, SentenceValues& /*v*/) {
 
 // Revoking a lease deletes the keys attached to it.
 bool goes_with_lease(const StepScene& s, SentenceValues& /*v*/) {
-  return of_leases<rpc::LeaseRevokeRequest>(s.was->apply.request.request) != nullptr;
+  return holds_alternative<server::RevocationWork>(s.was->apply.work);
 }
 
 // Sets {what} to the request in the entry being applied.

@@ -25,14 +25,14 @@ void add_operations(Operations& to, const mvcc::Plan& plan) {
 }
 
 void add(Operations& to, const ApplyLane& lane) {
-  if (lane.work == ApplyLane::Work::Revocation) {
-    to.deletes += lane.keys.size();  // one by one
-    if (lane.keys.size() > 1) ++to.txns;
+  if (const auto* revocation = get_if<server::RevocationWork>(&lane.work)) {
+    to.deletes += revocation->keys.size();  // one by one
+    if (revocation->keys.size() > 1) ++to.txns;
     ++to.leases_revoked;
-  } else if (lane.work == ApplyLane::Work::Whole) {
-    const auto* lease = get_if<rpc::LeaseRequest>(&lane.request.request);
+  } else if (const auto* service = get_if<server::ServiceWork>(&lane.work)) {
+    const auto* lease = get_if<rpc::LeaseRequest>(&service->entry.request);
     if (lease != nullptr && holds_alternative<rpc::LeaseGrantRequest>(*lease)) ++to.leases_granted;
-  } else if (!lane.schedules_compaction) {
+  } else if (holds_alternative<server::KeyValueWork>(lane.work)) {
     add_operations(to, *lane.cursor.plan);
   }
 }

@@ -61,7 +61,8 @@ LoopState loop_state(const server::Member& member) {
   const server::VolatileState& memory = member.running();
   if (memory.read.phase == server::ReadLane::Phase::WaitIndex)
     out.read_retry_at = memory.read.retry_at;
-  if (!memory.apply.traces.empty()) out.slow_entry = memory.apply.traces.back().index;
+  if (!memory.apply.slow_entries.traces.empty())
+    out.slow_entry = memory.apply.slow_entries.traces.back().index;
   return out;
 }
 
@@ -105,7 +106,7 @@ class StepLogger {
     if (gives_up && memory.read.error && memory.read.error->code == Errc::Timeout)
       log<ReadIndexTimeout>(logged_duration(calls.request_timeout));
     if (is.slow_entry <= was.slow_entry) return;
-    const Nanos took = memory.apply.traces.back().took;
+    const Nanos took = memory.apply.slow_entries.traces.back().took;
     if (took > calls.apply_warning)
       log<SlowApply>(logged_duration(took), logged_duration(calls.apply_warning));
   }

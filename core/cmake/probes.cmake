@@ -9,7 +9,7 @@ set(probed_paths
   "base/containers/(interval_tree.h|range_search.cc)$"
   "sim/(clock|event_queue|inject_faults|member_join|replace_disk|send_packets|world|external_node/node)\\.cc$"
   "sim/client/(connections|streams)/.*\\.cc$"
-  "sim/client/(client|v2_watch|concurrency/lock_program|etcdctl/command|programs/programs)\\.cc$")
+  "sim/client/(client|open_calls|process|v2_watch|concurrency/lock_program|etcdctl/command|programs/programs)\\.cc$")
 # Ciphers and the encodings of pages and keys work byte by byte, and no step runs the checks of invariants.
 set(unprobed_paths "/(bcrypt|blowfish|blowfish_constants|page|page_search|buffer_key|index_key|revision)\\.[ch]+$" "/invariants[/.]")
 list(JOIN probed_paths "|" probed_paths)

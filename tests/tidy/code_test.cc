@@ -247,6 +247,46 @@ TEST(SourceRules, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
   }
 }
 
+// The files of the client that this one includes, by their paths below core/sim/client.
+std::vector<std::string> included_client_files(const File& file) {
+  static const std::regex include(R"inc(^#include "sim/client/([\w./]+)")inc");
+  std::vector<std::string> out;
+  for (const std::string& line : file.lines) {
+    if (std::smatch match; std::regex_search(line, match, include)) out.push_back(match[1]);
+  }
+  return out;
+}
+
+// A unary call must not know who calls. decision.h lies below it.
+TEST(SourceRules, TheClientsConnectionsIncludeNothingAboveThemselves) {
+  std::size_t checked = 0;
+  for (const File& file : files()) {
+    const bool is_low = file.in("core/sim/client/connections") ||
+                        file.path.starts_with("core/sim/client/decision.");
+    if (!file.is_code() || !is_low) continue;
+    ++checked;
+    for (const std::string& included : included_client_files(file)) {
+      EXPECT_TRUE(included.starts_with("connections/") || included == "decision.h")
+          << file.path << " includes " << included << ": take an option, and return a result";
+    }
+  }
+  EXPECT_GT(checked, 8U);
+}
+
+// A layer returns its result to client.cc, which hands it to the layer above.
+TEST(SourceRules, NoLayerOfTheClientIncludesItsEventLoopAndNoStreamIncludesItsCallers) {
+  static const std::regex in_layer("core/sim/client/\\w+/.*");
+  static const std::regex of_caller("(programs|concurrency|etcdctl)/.*");
+  for (const File& file : files()) {
+    if (!file.is_code() || !std::regex_match(file.path, in_layer)) continue;
+    for (const std::string& included : included_client_files(file)) {
+      const bool is_caller =
+          file.in("core/sim/client/streams") && std::regex_match(included, of_caller);
+      EXPECT_FALSE(included == "client.h" || is_caller) << file.path << " includes " << included;
+    }
+  }
+}
+
 bool is_of_add_on(std::string_view path) {
   static const std::regex add_on(
       "(core/tools/(serve|own_raft|real_etcd|course/(\\w+_grader|gradebook|authoring))|gui/\\w+/"

@@ -1,5 +1,5 @@
-// Checks that core/cluster spells each kind of switch in one way (compat/release_behavior.h), so that a reader and the
-// Source view can skip a branch for a bug or another release without understanding it.
+// Checks that core/cluster and the client spell each kind of switch in one way (compat/release_behavior.h), so that a
+// reader and the Source view can skip a branch for a bug or another release without understanding it.
 #include <regex>
 #include <string>
 
@@ -10,9 +10,15 @@
 namespace orrery::tidy {
 namespace {
 
+// The simple client is frozen, and no reader is sent there.
+bool is_of_clientv3(const File& file) {
+  return file.in("core/sim/client") && !file.in("core/sim/client/simple");
+}
+
 // compat/ defines the switches.
 bool uses_switches(const File& file) {
-  return file.is_code() && file.in("core/cluster") && !file.in("core/cluster/compat");
+  return file.is_code() &&
+         (is_of_clientv3(file) || (file.in("core/cluster") && !file.in("core/cluster/compat")));
 }
 
 // Returns the condition of the `if` on this line, without what its inner parentheses enclose.
@@ -91,6 +97,15 @@ TEST(Switches, EachSafetyRuleIsUsedOnlyAsTheFirstArgumentOfFollowsOrByRule) {
       EXPECT_TRUE(std::regex_search((continues ? file.code[i - 1] : "") + file.code[i], call))
           << place(file, i) << ": " << file.lines[i];
     }
+  }
+}
+
+// Source cannot fold the predicates of compat/legacy/legacy_model.h.
+TEST(Switches, TheClientAsksAboutOldModelsOnlyThroughCorrections) {
+  for (const File& file : files()) {
+    if (!file.is_code() || !is_of_clientv3(file)) continue;
+    for (std::size_t i = 0; i < file.code.size(); ++i)
+      EXPECT_FALSE(file.code[i].contains("server::clients_")) << place(file, i);
   }
 }
 

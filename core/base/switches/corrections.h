@@ -67,6 +67,20 @@ enum class Correction : std::uint16_t {
   WatchRefusalsDependOnRelease,
   EmptyWatchKeyIsSmallest,
   RemovedLeaderConfirmsReads,
+  // -- These are the simulated client's.
+  DeadlinesRestart,
+  StreamsKnowTheirEndpoints,
+  CanceledWatchEndsLockWait,
+  ClientsResumeByRelease,
+  PinnedReadsAreSerializable,
+  LostSessionEndsItsWatch,
+  ClientsAwaitAcknowledgments,
+  CommandsHaveEtcdctlDeadlines,
+  ElectionsFollowEtcdctl,
+  RefusedTokensReopenWatches,
+  CommandsMayWaitForever,
+  LoginsUseUpAttempts,
+  LocksReportCurrentRevision,
 };
 
 }  // namespace orrery::switches

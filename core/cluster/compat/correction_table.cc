@@ -1,5 +1,6 @@
 #include "compat/correction_table.h"
 
+#include <algorithm>
 #include <array>
 
 #include "base/switches/corrections.h"
@@ -216,12 +217,70 @@ constexpr std::array kCorrectionRows{
         "3.5.36 raft/raft.go (stepLeader)",
         "A leader that has removed itself does not take itself for the sole voter, unless "
         "it has the bug #22652."},
+
+    // The client's. Their paths begin at the top of etcd's repository.
+    CorrectionRow{Correction::DeadlinesRestart, "DeadlinesRestart", 6,
+                  "etcdctl/ctlv3/command/ep_command.go",
+                  "A command that goes to each endpoint has a whole timeout for each, and so has a "
+                  "request after the first login."},
+    CorrectionRow{Correction::StreamsKnowTheirEndpoints, "StreamsKnowTheirEndpoints", 6,
+                  "etcdctl/ctlv3/command/global.go",
+                  "A watch or a program uses only the endpoints that it was given."},
+    CorrectionRow{Correction::CanceledWatchEndsLockWait, "CanceledWatchEndsLockWait", 7,
+                  "client/v3/concurrency/key.go (waitDelete)",
+                  "A contender stops waiting for a lock when its watch is canceled."},
+    CorrectionRow{Correction::ClientsResumeByRelease, "ClientsResumeByRelease", 9,
+                  "client/v3/watch.go (serveSubstream)",
+                  "Some releases resume a watch at the revision of a progress notification, and "
+                  "not after it."},
+    CorrectionRow{Correction::PinnedReadsAreSerializable, "PinnedReadsAreSerializable", 9,
+                  "client/v3/concurrency/stm.go (stmSerializable)",
+                  "A software transaction reads at a given revision without a quorum."},
+    CorrectionRow{Correction::LostSessionEndsItsWatch, "LostSessionEndsItsWatch", 10,
+                  "client/v3/concurrency/key.go (waitDelete)",
+                  "A contender that has lost its session cancels its watch."},
+    CorrectionRow{Correction::ClientsAwaitAcknowledgments, "ClientsAwaitAcknowledgments", 11,
+                  "grpc-go internal/transport/http2_client.go (SetTCPUserTimeout)",
+                  "The kernel closes a connection whose data is not acknowledged, and what it has "
+                  "not delivered is lost."},
+    CorrectionRow{
+        Correction::CommandsHaveEtcdctlDeadlines, "CommandsHaveEtcdctlDeadlines", 11,
+        "etcdctl/ctlv3/command/util.go (commandCtx)",
+        "Each command has the deadline that etcdctl gives it, which may include its login."},
+    CorrectionRow{Correction::ElectionsFollowEtcdctl, "ElectionsFollowEtcdctl", 11,
+                  "client/v3/concurrency/election.go",
+                  "An observer keeps its session and ends with its watch, a candidate leads "
+                  "without its key, and a resignation compares the create revision."},
+    CorrectionRow{Correction::RefusedTokensReopenWatches, "RefusedTokensReopenWatches", 11,
+                  "#12385", "Some releases open a new stream for a watch whose token was refused."},
+    CorrectionRow{Correction::CommandsMayWaitForever, "CommandsMayWaitForever", 12,
+                  "etcdctl/ctlv3/command/txn_command.go",
+                  "A command for which etcdctl sets no deadline has none."},
+    CorrectionRow{Correction::LoginsUseUpAttempts, "LoginsUseUpAttempts", 12,
+                  "client/v3/retry_interceptor.go (unaryClientInterceptor)",
+                  "A request that is sent again after a new login uses up an attempt."},
+    CorrectionRow{
+        Correction::LocksReportCurrentRevision, "LocksReportCurrentRevision", 12,
+        "etcdctl/ctlv3/command/lock_command.go (environLockResponse)",
+        "ETCD_LOCK_REV is the revision at which the holder got the lock, and not that of its key."},
 };
+
+constexpr bool are_in_enum_order() {
+  std::size_t next = 0;
+  return std::ranges::all_of(kCorrectionRows, [&](const CorrectionRow& row) {
+    return static_cast<std::size_t>(row.correction) == next++;
+  });
+}
+static_assert(are_in_enum_order());
 
 }  // namespace
 
 std::span<const CorrectionRow> correction_table() {
   return kCorrectionRows;
+}
+
+bool model_has(std::uint32_t model, Correction correction) {
+  return model >= kCorrectionRows.at(static_cast<std::size_t>(correction)).model;
 }
 
 }  // namespace orrery::server

@@ -21,5 +21,7 @@ struct CorrectionRow {
 };
 
 std::span<const CorrectionRow> correction_table();
+// For the simulated client. A member asks its Behavior, which also knows the switches of model 1.
+bool model_has(std::uint32_t model, Correction correction);
 
 }  // namespace orrery::server

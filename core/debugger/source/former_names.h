@@ -13,7 +13,7 @@
 namespace orrery::debugger {
 
 // Raise it with the first new row of a release.
-inline constexpr std::uint32_t kLastModelWithFormerNames = 10;
+inline constexpr std::uint32_t kLastModelWithFormerNames = 11;
 
 struct FormerName {
   std::string_view was;  // a function's name, or the end of a file's path

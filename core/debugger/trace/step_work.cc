@@ -25,11 +25,30 @@ bool is_in_raft(const probes::RecordedCall& call) {
 
 // A lane runs its phases from a `switch`, and the names of message handlers say what they are.
 bool is_handler(const probes::RecordedCall& call, bool is_called_by_case) {
-  constexpr auto kNames = std::to_array<std::string_view>(
-      {"World::act", "Client::on", "Client::begin", "Client::submit", "restart", "step", "campaign",
-       "pre_campaign", "pass_on_read_index", "pass_on_transfer", "become_leader",
-       "apply_conf_change", "apply_service", "send_response", "WatchStore::notify_one",
-       "WatchStore::send_one", "WatchStore::retry_one", "WatchStore::watch", "WatchStore::cancel"});
+  constexpr auto kNames = std::to_array<std::string_view>({"World::act",
+                                                           "Client::submit",
+                                                           "begin_command",
+                                                           "begin_watch",
+                                                           "begin_program",
+                                                           "begin_poll",
+                                                           "cancel_by_name",
+                                                           "pause_by_name",
+                                                           "ask_for_progress",
+                                                           "restart",
+                                                           "step",
+                                                           "campaign",
+                                                           "pre_campaign",
+                                                           "pass_on_read_index",
+                                                           "pass_on_transfer",
+                                                           "become_leader",
+                                                           "apply_conf_change",
+                                                           "apply_service",
+                                                           "send_response",
+                                                           "WatchStore::notify_one",
+                                                           "WatchStore::send_one",
+                                                           "WatchStore::retry_one",
+                                                           "WatchStore::watch",
+                                                           "WatchStore::cancel"});
   if (std::ranges::count(kNames, call.name) > 0) return true;
   if (is_in_raft(call) && std::string_view(call.name) == "propose") return true;
   return call.changes_first_argument &&
@@ -154,9 +173,9 @@ bool is_bookkeeping(const probes::RecordedCall& call) {
   const std::string_view file = call.file;
   constexpr std::array<std::string_view, 4> kFileEnds{"switches.cc", "switches.h", "/failpoints.cc",
                                                       "/crash_points.cc"};
-  constexpr auto kNames =
-      std::to_array<std::string_view>({"do_client_work", "see_streams", "is_read_tx_locked", "note",
-                                       "say", "flush", "must", "take_touched"});
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"do_client_work", "see_streams", "is_read_tx_locked", "note", "say", "flush", "must",
+       "take_touched", "end_wait", "update_stored_work", "settle_processes"});
   return std::ranges::count(kNames, name) > 0 ||
          has_any_prefix(name, {"note_", "touch", "trace_"}) ||
          std::ranges::any_of(kFileEnds, [&](std::string_view end) { return file.ends_with(end); });

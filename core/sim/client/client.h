@@ -2,17 +2,17 @@
 //
 // Raft keeps the cluster going when a member fails, but a program gains nothing from that unless its client finds
 // another member. This folder models etcd's Go client, clientv3, with the gRPC library below it and etcdctl above it.
-// Each layer has a folder and one job, and hides one kind of failure from the layer above:
+// Each layer has a folder and one job, and hides one kind of failure from the layers above it:
 //
 //   etcdctl/       command.h         give each command its deadline, its requests and its words
 //   concurrency/   lock_program.cc   take turns in a mutex or an election, by keys that vanish with their session
+//   programs/      program_api.h     run the clients that last longer than a call
 //   streams/       keep_alive.h      renew a lease on one stream, and give it up after a TTL without an answer
 //                  watch_stream.h    open a broken stream again, after the last revision that arrived
 //   connections/   unary_call.h      log in, and repeat a failed request if retry.h says that this is safe
 //                  connection.h      dial every endpoint, back off, ping, and choose one that is ready
 //
-// Beside them, programs/ runs the clients that last longer than a call, and simple/ is a smaller library for members
-// that speak no gRPC (library.h).
+// A layer calls down, and never up. It returns its result to client.cc, which hands that to the caller that waits.
 //
 // A client sees little of what happens to a member. If the member crashes, its connections close, and the client moves
 // on at once. If it is paused or cut off, its connections only fall silent, and it takes a deadline or a ping to find
@@ -26,26 +26,31 @@
 //   the keep-alive  opens a new stream at n2 after half a second. The lease is safe if n2 answers within its TTL.
 //   the connection  to n1 is dialed again after 1 s, then after 1.6 s, 2.56 s, and so on.
 //
-// Each of these choices is recorded with its reason (decision.h). This header is the interface to the simulator, and
-// client.cc hands each event to its layer. To begin, follow one put down the layers and up again:
+// Each of these choices is recorded with its reason (decision.h). This header is the interface to the simulator. To
+// begin, follow one put down the layers and up again:
 //
-//   etcdctl/command.cc          begin            gives the command its deadline, and calls open_call
-//   connections/unary_call.cc   send_call        chooses an endpoint, and sends the request
-//                               on_call_answer   retries, or passes the last attempt's answer to conclude
-//   etcdctl/compound_calls.cc   take_response    sends the command's next request, or finishes it
+//   etcdctl/command.cc          begin_command       chooses the call's options, such as its deadline
+//   open_calls.cc               open_call           gives it a number and a place in the history
+//   connections/unary_call.cc   unary_call          sends the request, retries it, and returns a result
+//   client.cc                   on_call_answer      brings the call its answer, and the caller its result
+//   etcdctl/command.cc          on_command_result   ends the command, or sends its next request
 //
-// A watch begins at open_watch in streams/watch_stream.cc, and its events arrive in streams/watch_responses.cc. A lease
-// is renewed from start_keep_alive in streams/keep_alive.cc on. Tests of the server model keep runs replayable that an
-// earlier Orrery saved. The newest model is etcd's behavior, so you can skip the other branches.
+// Then read streams/watch_stream.h, streams/keep_alive.h and concurrency/lock_program.cc. On a first reading, take a
+// few marks in the code like this:
+// - A comment with three slashes is the sentence that the debugger shows for the condition below it.
+// - release_does() marks where etcd's releases differ, and has_correction() is true except in old saved runs.
+// - is_simple() is false. It leads to simple/, a smaller library for the Rafts that students write.
+// - record() and the notes only tell the user what has happened.
+// Nor do you need legacy/, v2_watch.h or external_clients.h, which brings real programs into a simulation.
 //
 //   invariant: a call's timestamps and response never change once set, so calls() is the client's history.
+//   also in: client_lookups.cc, external_clients.cc
 //   from: etcd client/v3 (client.go, retry_interceptor.go, watch.go, lease.go, concurrency); grpc-go clientconn.go
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "base/containers/copy_on_write.h"
 #include "server/simulator/effects.h"
@@ -55,13 +60,10 @@
 
 namespace orrery::client {
 
-struct ClientContext;
-
 class Client {
  public:
   Client() = default;
-  Client(std::uint32_t no, std::uint32_t members, ClientKind kind = ClientKind::ClientV3)
-      : state_{.no = no, .members = members, .kind = kind} {}
+  Client(std::uint32_t no, std::uint32_t members, ClientKind kind = ClientKind::ClientV3);
 
   // -- Each of these is one step.
   void submit(server::Effects& effects, const ClientCommand& command,
@@ -107,7 +109,7 @@ class Client {
   void stand_at(std::uint32_t member);
   // The number the next call will get.
   std::uint64_t next_call() const { return state_.next_call; }
-  PendingClientWork take_pending_work() { return std::exchange(state_.pending_work, {}); }
+  PendingClientWork take_pending_work();
 
   template <class F>
   void fields(F&& f) const {
@@ -116,20 +118,6 @@ class Client {
   friend bool operator==(const Client&, const Client&) = default;
 
  private:
-  // The handlers of commands and messages. Each is defined in the file of its subject.
-  static void begin(ClientContext& context, const BeginCall& command);
-  static void begin(ClientContext& context, const BeginWatch& command);
-  static void begin(ClientContext& context, const CancelWatch& command);
-  static void begin(ClientContext& context, const AskProgress& command);
-  static void begin(ClientContext& context, const PauseWatch& command);
-  static void begin(ClientContext& context, const BeginPoll& command);
-  static void begin(ClientContext& context, const BeginProgram& command);
-  static void begin(ClientContext& context, const ExternalClientCommand& command);
-  static void on(ClientContext& context, std::uint32_t from, const server::WatchAnswer& answer);
-  static void on(ClientContext& context, std::uint32_t from, const server::DataFrame& frame);
-  static void on(ClientContext& context, std::uint32_t from,
-                 const v2watch::V2WatchResponse& answer);
-
   ClientState state_;
 };
 

@@ -1,5 +1,5 @@
 // Defines the commands that a user can give to a simulated client, as values that are stored in actions.
-//   in: client.cc
+//   in: client_lookups.cc
 #pragma once
 
 #include <cstdint>
@@ -14,8 +14,8 @@
 #include "proto/rpc/rpc.h"
 #include "sim/client/connections/login.h"
 #include "sim/client/etcdctl/call_plan.h"
-#include "sim/client/etcdctl/print_style.h"
 #include "sim/client/external_clients.h"
+#include "sim/client/print_style.h"
 #include "sim/client/programs/program.h"
 
 namespace orrery::client {

@@ -1,47 +1,24 @@
 // ClientState is all that a simulated client remembers: its processes, and the history of their calls, watches and
-// decisions. The rest of the simulator reads it through Client (client.h).
-//   in: context.cc
+// programs. Each layer's header defines its own variables, and this one only gathers them. The rest of the simulator
+// reads them through Client (client.h).
 #pragma once
 
-#include <compare>
 #include <cstdint>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "base/containers/ordered_map.h"
-#include "base/containers/sequence.h"
-#include "base/field_reflection.h"
 #include "sim/client/calls.h"
-#include "sim/client/connections/process.h"
-#include "sim/client/decision.h"
+#include "sim/client/connections/connection_context.h"
 #include "sim/client/external_clients.h"
 #include "sim/client/lease_calls.h"
+#include "sim/client/process.h"
 #include "sim/client/programs/program.h"
+#include "sim/client/streams/watch.h"
+#include "sim/client/v2_watch.h"
 
 namespace orrery::client {
-
-// Identifies a client's timer, which wakes a program, resumes a watch, retries a call or ends a process's ping.
-struct TimerId {
-  enum class Kind : std::uint8_t { Program, Watch, Call, Ping };
-  Kind kind = Kind::Program;
-  std::uint64_t no = 0;
-
-  ORRERY_FIELDS(kind, no);
-  friend auto operator<=>(const TimerId&, const TimerId&) = default;
-};
-std::string_view to_text(TimerId::Kind kind);
-
-struct TimerMove {
-  TimerId id;
-  std::optional<Nanos> was;
-  std::optional<Nanos> is;
-
-  ORRERY_FIELDS(id, was, is);
-  friend bool operator==(const TimerMove&, const TimerMove&) = default;
-};
 
 // Work that the world performs for the client after its step. It is empty between steps.
 struct PendingClientWork {
@@ -53,7 +30,7 @@ struct PendingClientWork {
   // The requests that a closed connection has not delivered, each with its member and its call.
   std::vector<std::pair<std::uint32_t, std::uint64_t>> unsent;
   std::vector<TimerMove> timers;
-  std::vector<std::uint32_t> restarts;            // members that the monkey restarts
+  std::vector<std::uint32_t> restarts;            // members that the chaos monkey restarts
   std::vector<ExternalClientResponse> responses;  // responses for external clients
 
   template <class F>
@@ -64,25 +41,25 @@ struct PendingClientWork {
   friend bool operator==(const PendingClientWork&, const PendingClientWork&) = default;
 };
 
-// Which library the client's processes use (library.h).
+// Which library the client's processes use: etcd's own, or the one for members that speak no gRPC (simple_client.h).
 enum class ClientKind : std::uint8_t { ClientV3, Simple };
 
-// Calls, watches, polls, programs and processes are each numbered from 1.
-struct ClientState {
-  std::uint32_t no = 0;
+// Calls, watches, polls, programs and processes are each numbered from 1, so 0 means none.
+struct ClientState : SharedClientState {
   std::uint32_t members = 0;  // it knows n1 .. n<members>
   ClientKind kind = ClientKind::ClientV3;
 
+  // -- Processes
   OrderedMap<std::uint64_t, Process> processes = {};  // those that are running
   std::uint64_t next_process = 1;
-  Sequence<ClientDecision> decisions = {};
 
+  // -- Calls
   OrderedMap<std::uint64_t, Call> calls = {};
-  OrderedMap<std::uint64_t, bool> open_calls = {};
-  LeaseCalls lease_calls = {};  // not state: an index of `calls`
+  OrderedMap<std::uint64_t, bool> open_calls = {};  // a set
+  LeaseCalls lease_calls = {};                      // not state: an index of `calls`
   std::uint64_t next_call = 1;
-  OrderedMap<std::string, std::string> kept_tokens = {};  // by user name
 
+  // -- Watches
   OrderedMap<std::uint64_t, Watch> watches = {};
   OrderedMap<std::string, std::uint64_t> named_watches = {};  // the first watch of each name
   // The set of (stream, watch) pairs.
@@ -92,14 +69,16 @@ struct ClientState {
   std::uint64_t create_count = 0;  // counts watch create requests, to put them in order
   WatchCost new_traffic = {};
 
+  // -- Watches of etcd v2
   OrderedMap<std::uint64_t, Poll> polls = {};
   WatchCost old_traffic = {};
 
+  // -- Programs
   OrderedMap<std::uint64_t, Program> programs = {};
   std::uint64_t turns = 0;  // counts the programs' calls and watches, for the round robin
 
+  // -- The simulator's bookkeeping
   ExternalClients external_clients = {};
-  OrderedMap<TimerId, Nanos> timers = {};
   PendingClientWork pending_work = {};
   bool hashes_all = false;  // not state: see digests_omit_client_progress()
 

@@ -1,7 +1,8 @@
 #include "sim/client/v2_watch.h"
 
 #include "base/text.h"
-#include "sim/client/client.h"
+#include "sim/client/commands.h"
+#include "sim/client/context.h"
 
 namespace orrery::client {
 namespace {
@@ -29,7 +30,7 @@ std::string_view to_text(Poll::State state) {
   return "";
 }
 
-void Client::begin(ClientContext& context, const BeginPoll& command) {
+void begin_poll(ClientContext& context, const BeginPoll& command) {
   const std::uint64_t number = context.client.polls.size() + 1;
   Poll poll;
   poll.line = command.line;
@@ -57,8 +58,8 @@ void close_poll(ClientContext& context, std::string_view name) {
 }
 
 // After an event, poll for the next. After error 401, read everything. After a full read, poll from its index.
-void Client::on(ClientContext& context, std::uint32_t from,
-                const v2watch::V2WatchResponse& answer) {
+void on_poll_answer(ClientContext& context, std::uint32_t from,
+                    const v2watch::V2WatchResponse& answer) {
   Poll* poll = context.client.polls.edit(answer.poll);
   if (poll == nullptr || poll->via != from || poll->state != Poll::State::Waiting) return;
   context.client.old_traffic.bytes_received += v2watch::http_text(answer).size();

@@ -70,7 +70,7 @@ bool awaits_repair(const sim::World& world, const client::Client& client, std::u
   const client::Call& call = *client.calls().find(number);
   if (call.has_deadline || call.program != 0) return false;
   if (world.now() < call.invoked + client::kSilenceLimit.value()) return false;
-  if (call.progress == client::SendState::AwaitsConnection) {
+  if (call.phase == client::UnaryCall::Phase::AwaitConnection) {
     const Nanos* wakes_at =
         client.timers().find(client::TimerId{client::TimerId::Kind::Call, number});
     if (wakes_at != nullptr && *wakes_at <= world.now()) return false;

@@ -20,7 +20,7 @@ POINTING_PAGES = (
 )
 # With all that has probes (core/cmake/probes.cmake), so that each definition has a page.
 ALWAYS = (
-    "core/cluster/**/*", "core/base/containers/*", "core/sim/*.cc", "core/sim/client/*.cc", "core/sim/external_node/node.cc"
+    "core/cluster/**/*", "core/base/containers/*", "core/sim/*.cc", "core/sim/client/**/*", "core/sim/external_node/node.cc"
 )
 # The other folders of labs have solutions.
 PUBLISHED = re.compile(r"(core|labs/museum|docs/examples/book)/.*\.(h|cc|crank)")

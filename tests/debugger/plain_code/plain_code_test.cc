@@ -254,6 +254,20 @@ TEST(PlainCode, WithAllBugsOffNoTracingCallOrBugSwitchIsShown) {
   }
 }
 
+TEST(PlainCode, NoSwitchOfTheClientIsShown) {
+  std::size_t written = 0;
+  for (const tidy::File& file : tidy::files()) {
+    if (!file.is_code() || file.is_header() || !file.in("core/sim/client") ||
+        file.in("core/sim/client/simple"))
+      continue;
+    for (const char* one : {"release_does(Change::", "has_correction(Correction::"}) {
+      written += lines_with(as_written(lines_of(file)), one);
+      EXPECT_EQ(lines_with(folded(lines_of(file), without_bugs()), one), 0U) << file.path;
+    }
+  }
+  EXPECT_GT(written, 20U);
+}
+
 TEST(PlainCode, TheCodeOfAnEnabledBugIsNeverFolded) {
   std::size_t shown = 0;
   for (const tidy::File* file : cluster_files()) {

@@ -50,7 +50,10 @@ std::string expected_for_raft(const raftpb::Message& message, const raft::Raft& 
 
 std::string expected_for_delivery(const sim::World& before, const sim::MessageId& id) {
   if (id.to.kind == server::Address::Kind::Client)
-    return "Client::on on_call_answer receive_response on_connection_reset";
+    return "on_call_answer on_command_result on_program_result on_watch_login on_response "
+           "on_renewal "
+           "on_keep_alive_response receive_watch_answer receive_response on_data_frame "
+           "on_poll_answer on_connection_reset";
   if (!before.member(id.to.no).up()) return "World::act";
   const server::Payload& payload = before.network().find(id)->payload;
   if (const auto* message = get_if<raftpb::Message>(&payload)) {
@@ -126,18 +129,26 @@ std::string expected_for_effect(const sim::World& before, const sim::World& afte
 std::string expected_functions(const sim::World& before, const sim::Action& action,
                                const sim::World& after) {
   if (std::string effect = expected_for_effect(before, after); !effect.empty()) return effect;
-  return visit(Overloaded{[&](const sim::Deliver& one) {
-                            return expected_for_delivery(before, one.message);
-                          },
-                          [&](const sim::RunLane& one) {
-                            return expected_for_lane(before.member(one.member), one.lane);
-                          },
-                          [](const sim::Submit&) { return std::string("Client::begin"); },
-                          [](const sim::ClientTimeout&) { return std::string("Client::time_out"); },
-                          [](const sim::ClientWake&) { return std::string("Client::wake"); },
-                          [](const sim::Restart&) { return std::string("restart"); },
-                          [](const auto&) { return std::string("World::act"); }},
-               action);
+  return visit(
+      Overloaded{
+          [&](const sim::Deliver& one) { return expected_for_delivery(before, one.message); },
+          [&](const sim::RunLane& one) {
+            return expected_for_lane(before.member(one.member), one.lane);
+          },
+          [](const sim::Submit&) {
+            return std::string(
+                "begin_command begin_watch begin_program begin_poll cancel_by_name "
+                "pause_by_name ask_for_progress");
+          },
+          [](const sim::ClientTimeout&) {
+            return std::string("on_deadline on_command_result on_program_result");
+          },
+          [](const sim::ClientWake&) {
+            return std::string("Client::wake on_timer on_keep_alive_timer on_ping_timeout");
+          },
+          [](const sim::Restart&) { return std::string("restart"); },
+          [](const auto&) { return std::string("World::act"); }},
+      action);
 }
 
 // Every cluster that the lab's script runs.

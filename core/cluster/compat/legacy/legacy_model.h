@@ -55,7 +55,7 @@ constexpr bool clients_ignore_silence(std::uint32_t model) {
 }
 
 // Whether a simulated client retries by other rules than clientv3. It then repeats `auth status` but no lease grant,
-// takes a learner's refusal as final, and keeps waiting for a lock after its watch was canceled.
+// and takes a learner's refusal as final.
 constexpr bool clients_retry_by_old_rules(std::uint32_t model) {
   return model < 7;
 }
@@ -70,12 +70,6 @@ constexpr bool clients_try_each_member_once(std::uint32_t model) {
   return model < 9;
 }
 
-// Whether a simulated client is spared two hazards of clientv3. All reads of its software transactions are then
-// linearizable, and no release repeats an event after a progress notification.
-constexpr bool clients_are_too_careful(std::uint32_t model) {
-  return model < 9;
-}
-
 // Whether the simple client (sim/client/simple) stands in for clientv3.
 constexpr bool clients_lack_connections(std::uint32_t model) {
   return model < 10;
@@ -84,33 +78,6 @@ constexpr bool clients_lack_connections(std::uint32_t model) {
 // Whether a message that is in flight when a plain cut begins waits for the heal, instead of being lost.
 constexpr bool cuts_keep_messages(std::uint32_t model) {
   return model < 11;
-}
-
-// Whether only a ping tells a simulated client of a cut, although its kernel gets no acknowledgments. What it has
-// written to the connection then still arrives after it has closed that.
-constexpr bool clients_ignore_acknowledgments(std::uint32_t model) {
-  return model < 11;
-}
-
-// Whether simulated commands only resemble etcdctl's. Their timeout then begins after the login, most of those that
-// have none get 5 s, an observer outlives its watch, a candidate checks its key, and a resignation is a plain delete.
-constexpr bool clients_approximate_etcdctl(std::uint32_t model) {
-  return model < 11;
-}
-
-// Whether a simulated command for which etcdctl sets no deadline fails after 16 s all the same.
-constexpr bool clients_invent_deadlines(std::uint32_t model) {
-  return model < 12;
-}
-
-// Whether a simulated client may log in again and again for one request, without using up its attempts.
-constexpr bool clients_log_in_without_limit(std::uint32_t model) {
-  return model < 12;
-}
-
-// Whether $ETCD_LOCK_REV is the create revision of the holder's key, and not the revision at which it got the lock.
-constexpr bool locks_report_create_revision(std::uint32_t model) {
-  return model < 12;
 }
 
 // Whether digests leave out how far a client has come with its calls, watches and connections. Digests are cached and

@@ -15,7 +15,7 @@
 #include "base/result.h"
 #include "script/console/syntax/command.h"
 #include "script/console/syntax/command_traits.h"
-#include "sim/client/etcdctl/print_style.h"
+#include "sim/client/print_style.h"
 
 namespace orrery::script {
 

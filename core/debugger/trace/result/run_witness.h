@@ -12,6 +12,7 @@
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
 #include "sim/client/calls.h"
+#include "sim/client/streams/watch.h"
 #include "sim/invariants/world_checks.h"
 #include "trace/result/finding.h"
 

@@ -29,10 +29,12 @@
 //            its own. Orrery's client saves those two reads.
 //   from: etcd client/v3/concurrency (session.go, mutex.go, election.go, key.go); etcdctl/ctlv3/command
 //         (lock_command.go, elect_command.go)
+#include <algorithm>
+
 #include "base/text.h"
 #include "sim/client/concurrency/lock_requests.h"
 #include "sim/client/etcdctl/lock_command.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/programs/handlers.h"
 
 namespace orrery::client {
 namespace {
@@ -56,9 +58,11 @@ void find_owner(ProgramApi& api, LockHold& work) {
   api.ask(newest_below_before(work.name, work.revision));
 }
 
+// A candidate deletes its key only if that is still the one that it has created.
 void resign(ProgramApi& api, LockHold& work) {
   work.phase = HoldPhase::Resign;
-  if (work.kind == LockHold::Kind::Election && !api.context().approximates_etcdctl())
+  if (api.has_correction(Correction::ElectionsFollowEtcdctl) &&
+      work.kind == LockHold::Kind::Election)
     return api.ask(resign_from(work.key, work.revision));
   api.ask(rpc::DeleteRangeRequest{.key = work.key, .range_end = {}});
 }
@@ -96,8 +100,9 @@ void give_up_waiting(ProgramApi& api, LockHold& work, const rpc::WatchResponse& 
 
 void lose_session(ProgramApi& api, LockHold& work) {
   api.stop_keep_alive();
-  const bool keeps_watch = server::clients_lack_connections(api.step().settings().model());
-  if (work.phase == HoldPhase::WatchOwner && !keeps_watch) api.unwatch(work.awaited);
+  if (api.has_correction(Correction::LostSessionEndsItsWatch) &&
+      work.phase == HoldPhase::WatchOwner)
+    api.unwatch(work.awaited);
   work.phase = HoldPhase::Over;
   api.fail_with(session_expired_text(api.program(), work));
 }
@@ -133,7 +138,7 @@ void lead_without_key(ProgramApi& api, LockHold& work) {
 void found_no_key(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
   if (!api.program().style.as_etcdctl) return lose_session(api, work);
   if (work.kind == LockHold::Kind::Election) {
-    if (api.context().approximates_etcdctl()) return lose_session(api, work);
+    if (!api.has_correction(Correction::ElectionsFollowEtcdctl)) return lose_session(api, work);
     return lead_without_key(api, work);
   }
   const std::string error = missing_key_error(api.program(), work);
@@ -199,9 +204,9 @@ void start(ProgramApi& api, LockHold& work) {
   try_to_hold(api, work);
 }
 
-void answered(ProgramApi& api, LockHold& work, const PendingInput& notice) {
-  const server::CallAnswer& answer = notice.answer;
-  if (notice.call != api.program().asked) return;
+void answered(ProgramApi& api, LockHold& work, const PendingInput& input) {
+  const server::CallAnswer& answer = input.answer;
+  if (input.call != api.program().asked) return;
   if (answer.error && work.phase == HoldPhase::Resign)
     return resign_failed(api, work, *answer.error);
   if (answer.error && work.phase != HoldPhase::Revoke) {
@@ -210,7 +215,7 @@ void answered(ProgramApi& api, LockHold& work, const PendingInput& notice) {
     return api.fail_with(answer.error->detail);
   }
   switch (work.phase) {
-    case HoldPhase::Grant: return granted(api, work, api.call(notice.call));
+    case HoldPhase::Grant: return granted(api, work, api.call(input.call));
     case HoldPhase::Try: return tried(api, work, get<rpc::TxnResponse>(answer.response));
     case HoldPhase::FindOwner:
       return found_owner(api, work, get<rpc::RangeResponse>(answer.response));
@@ -227,15 +232,14 @@ void answered(ProgramApi& api, LockHold& work, const PendingInput& notice) {
 }
 
 // Once the preceding key is deleted, look for the new predecessor.
-void on_notification(ProgramApi& api, LockHold& work, const PendingInput& notice) {
-  if (work.phase != HoldPhase::WatchOwner || notice.watch != work.awaited) return;
-  bool gone = notice.response.canceled;
-  if (gone && !server::clients_retry_by_old_rules(api.step().settings().model()))
-    return give_up_waiting(api, work, notice.response);
-  for (const mvccpb::Event& event : notice.response.events) {
-    gone = gone || event.type == mvccpb::EventType::Delete;
-  }
-  if (!gone) return;
+void on_notification(ProgramApi& api, LockHold& work, const PendingInput& input) {
+  if (work.phase != HoldPhase::WatchOwner || input.watch != work.awaited) return;
+  const rpc::WatchResponse& response = input.response;
+  if (api.has_correction(Correction::CanceledWatchEndsLockWait) && response.canceled)
+    return give_up_waiting(api, work, response);
+  const bool is_deleted =
+      std::ranges::contains(response.events, mvccpb::EventType::Delete, &mvccpb::Event::type);
+  if (!is_deleted && !response.canceled) return;
   api.unwatch(work.awaited);
   find_owner(api, work);
 }

@@ -1,7 +1,7 @@
 // Implements the client that observes an election.
 // from: etcd clientv3/concurrency/election.go (observe); etcdctl/ctlv3/command/elect_command.go
 #include "sim/client/concurrency/lock_requests.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/programs/handlers.h"
 
 namespace orrery::client {
 namespace {
@@ -48,7 +48,7 @@ void lose_observer(ProgramApi& api) {
 
 void session_granted(ProgramApi& api, Observe& work, const Call& grant) {
   const auto& response = get<rpc::LeaseResponse>(grant.answer->response);
-  if (!api.context().approximates_etcdctl())
+  if (api.has_correction(Correction::ElectionsFollowEtcdctl))
     api.keep_alive(get<rpc::LeaseGrantResponse>(response).id, &grant);
   find_leader(api, work);
 }
@@ -61,39 +61,40 @@ void start(ProgramApi& api, Observe& work) {
   api.ask(rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = LockHold().ttl, .id = {}}));
 }
 
-void answered(ProgramApi& api, Observe& work, const PendingInput& notice) {
-  if (notice.call != api.program().asked || work.phase != ObservePhase::Find) return;
-  const Call& call = api.call(notice.call);
+void answered(ProgramApi& api, Observe& work, const PendingInput& input) {
+  if (input.call != api.program().asked || work.phase != ObservePhase::Find) return;
+  const Call& call = api.call(input.call);
   const bool is_grant = holds_alternative<rpc::LeaseRequest>(call.request);
-  if (notice.answer.error) {
-    const bool hides_error =
-        !is_grant && api.program().style.as_etcdctl && !api.context().approximates_etcdctl();
-    return hides_error ? lose_observer(api) : api.fail_with(notice.answer.error->detail);
+  if (input.answer.error) {
+    if (api.has_correction(Correction::ElectionsFollowEtcdctl) && !is_grant &&
+        api.program().style.as_etcdctl)
+      return lose_observer(api);
+    return api.fail_with(input.answer.error->detail);
   }
   if (is_grant) return session_granted(api, work, call);
-  const auto& found = get<rpc::RangeResponse>(notice.answer.response);
+  const auto& found = get<rpc::RangeResponse>(input.answer.response);
   if (found.kvs.empty()) return await_leader(api, work, found.header.revision);
   show(api, found.header, found.kvs.front());
   follow(api, work, found.kvs.front().key, found.header.revision + 1);
 }
 
-void on_notification(ProgramApi& api, Observe& work, const PendingInput& notice) {
-  if (notice.watch != work.watch) return;
-  if (notice.response.canceled) {
-    if (api.context().approximates_etcdctl()) return find_leader(api, work);
+void on_notification(ProgramApi& api, Observe& work, const PendingInput& input) {
+  if (input.watch != work.watch) return;
+  if (input.response.canceled) {
+    if (!api.has_correction(Correction::ElectionsFollowEtcdctl)) return find_leader(api, work);
     // The response to its own cancel request comes while it is looking for the next leader.
     if (work.phase != ObservePhase::Find) lose_observer(api);
     return;
   }
-  for (const mvccpb::Event& event : notice.response.events) {
+  for (const mvccpb::Event& event : input.response.events) {
     const bool is_put = event.type == mvccpb::EventType::Put;
     if (work.phase == ObservePhase::AwaitLeader && is_put) {
-      show(api, notice.response.header, event.kv);
+      show(api, input.response.header, event.kv);
       return follow(api, work, event.kv.key, event.kv.mod_revision + 1);
     }
     if (work.phase != ObservePhase::FollowLeader) continue;
     if (is_put) {
-      show(api, notice.response.header, event.kv);
+      show(api, input.response.header, event.kv);
       continue;
     }
     api.unwatch(work.watch);

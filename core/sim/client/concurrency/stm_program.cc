@@ -4,7 +4,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "sim/client/concurrency/lock_requests.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/programs/handlers.h"
 
 namespace orrery::client {
 namespace {
@@ -55,8 +55,8 @@ void read(ProgramApi& api, Transfer& work, TransferPhase phase) {
   rpc::RangeRequest range = range_of(phase == TransferPhase::ReadFrom ? work.from : work.to);
   if (is_pinned(work.isolation)) range.revision = work.first_revision;
   // A read at a given revision needs no quorum. A member that has not reached it refuses the read (etcd #12561).
-  range.serializable =
-      range.revision != 0 && !server::clients_are_too_careful(api.step().settings().model());
+  if (api.has_correction(Correction::PinnedReadsAreSerializable))
+    range.serializable = range.revision != 0;
   api.ask(range);
 }
 
@@ -97,8 +97,8 @@ void start(ProgramApi& api, Transfer& work) {
   read(api, work, TransferPhase::ReadFrom);
 }
 
-void answered(ProgramApi& api, Transfer& work, const PendingInput& notice) {
-  const server::CallAnswer& answer = notice.answer;
+void answered(ProgramApi& api, Transfer& work, const PendingInput& input) {
+  const server::CallAnswer& answer = input.answer;
   if (answer.error) {
     // An unanswered commit may have succeeded, so it must not be repeated.
     const bool unknown =

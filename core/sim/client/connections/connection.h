@@ -24,10 +24,10 @@
 // written, the kernel closes the connection 6 s later. That never happens with a paused member, whose kernel still
 // runs.
 //
-// The simulated network has no messages for handshakes and pings. The client looks up their outcome (MemberReach, in
-// process.h), and so needs no step for a dial that nothing is waiting for. A request that has to wait for a closed port
-// or a stalled member is sent ahead of the handshake, so that the run has a message to show. The closed port sends it
-// back, and the stalled member leaves it unread.
+// The simulated network has no messages for handshakes and pings. The client looks up their outcome (reachability.h),
+// and so needs no step for a dial that nothing is waiting for. A request that has to wait for a closed port or a
+// stalled member is sent ahead of the handshake, so that the run has a message to show. The closed port sends it back,
+// and the stalled member leaves it unread.
 //
 //   differs: gRPC starts its round robin at a random endpoint. Orrery's client starts at the first of --endpoints, and
 //            sends a request to the member that has just answered its login.
@@ -41,54 +41,98 @@
 #include <optional>
 #include <vector>
 
-#include "sim/client/context.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
+#include "server/simulator/endpoint_states.h"
+#include "sim/client/connections/connection_context.h"
 
 namespace orrery::client {
 
+// etcdctl pings a connection on which it has read nothing for 10 s. It asks for 2 s, but gRPC allows no less.
+inline constexpr Nanos kPingInterval = seconds(10);
+// --keepalive-timeout: how long gRPC waits for the answer to a ping, and the kernel for an acknowledgment.
+inline constexpr Nanos kKeepAliveTimeout = seconds(6);
+inline constexpr Nanos kSilenceLimit = kPingInterval + kKeepAliveTimeout.value();
+
+struct Connection {
+  enum class State : std::uint8_t { Connecting, Ready, Backoff };
+  std::uint32_t member = 0;
+  State state = State::Connecting;
+  MemberReach reach = MemberReach::Serving;  // when the client last looked
+  Nanos backoff = {};                        // the last wait between two dials; 0 after a handshake
+  Nanos dials_at = {};                       // in Backoff
+  Nanos last_read = {};                      // in Ready
+  // In Ready, while the member is silent: when the next ping will have timed out.
+  std::optional<Nanos> closes_at = {};
+  // In Ready: when the oldest bytes were written that the member's kernel has not acknowledged.
+  std::optional<Nanos> unacknowledged_since = {};
+
+  template <class F>
+  void fields(F&& f) const {
+    f("member", member), f("state", state), f("reach", reach), f("backoff", backoff);
+    f("dials_at", dials_at), f("last_read", last_read), f("closes_at", closes_at);
+    if (unacknowledged_since) f("unacknowledged_since", *unacknowledged_since);
+  }
+  friend bool operator==(const Connection&, const Connection&) = default;
+};
+
+// All connections of one process, under the name that gRPC has for them.
+struct ClientConn {
+  std::vector<std::uint32_t> endpoints = {};
+  // Whether it passes over an endpoint that completes no handshake. A command without --endpoints does not: it means
+  // n1, as etcdctl means 127.0.0.1:2379, and goes elsewhere only if n1 is down.
+  bool avoids_silent_members = false;
+  bool pings = false;        // etcdctl does; other users of clientv3 must ask for it
+  bool takes_turns = false;  // it makes many requests, and each begins at the next endpoint
+  std::vector<Connection> connections = {};
+
+  ORRERY_FIELDS(endpoints, avoids_silent_members, pings, connections);
+  friend bool operator==(const ClientConn&, const ClientConn&) = default;
+};
+
+// ---- Dialing
+
+// Dials the endpoints for the first time.
+void dial(const ConnectionContext& context, ClientConn& conn);
+// Brings the connections up to the present. It must be called whenever a member's reach changes.
+void update_connections(const ConnectionContext& context, ClientConn& conn);
 // The wait before the next dial. `last` is the wait before the one that has failed, or 0.
 Nanos next_backoff(Nanos last);
-
-// Describes the process of a command that names one endpoint (`via`), several, or none.
-Process process_for(const ClientContext& context, std::uint32_t via,
-                    const std::vector<std::uint32_t>& endpoints);
-// Dials the endpoints, and returns the process's number.
-std::uint64_t start_process(ClientContext& context, Process process);
 
 // ---- Choosing a member
 
 // Where a request or a stream may go.
 struct Route {
-  std::uint64_t process = 0;
-  std::uint32_t first = 0;  // the endpoint whose turn it is
-  bool is_pinned = false;   // no other will do
-  ClientDecision::Subject about = {};
+  std::uint32_t first = 0;             // the endpoint whose turn it is
+  bool is_pinned = false;              // no other will do
+  ClientDecision::Subject about = {};  // only for the record of the choice
 };
 
-// Returns the member to send to, or 0 if the caller must wait. If the caller has had a setback, or has one now, the
-// choice is recorded as a decision, and a setback that it overcomes is cleared.
-std::uint32_t choose_member(ClientContext& context, const Route& route,
-                            std::optional<Setback>& setback);
-// When a caller that waits should ask again. Without a time, it waits until the client's endpoints change.
-std::optional<Nanos> next_chance(ClientContext& context, const Route& route);
-// The endpoint whose turn it is to get a program's next request or stream.
-std::uint32_t next_turn(ClientContext& context, const Process& process);
+// Returns the member to send to, or nothing if the caller must wait. `setback` is why the caller is not at a member
+// yet, if anything has gone wrong. This function records its choice with that reason, and keeps it up to date.
+std::optional<std::uint32_t> choose_member(ConnectionContext& context, ClientConn& conn,
+                                           const Route& route, std::optional<Setback>& setback);
+// When a caller that waits should ask again. Without a time, it waits until a member's reach changes.
+std::optional<Nanos> next_chance(const ConnectionContext& context, ClientConn& conn,
+                                 const Route& route);
 // The endpoint that follows `member` in the round robin.
-std::uint32_t endpoint_after(const Process& process, std::uint32_t member);
-bool is_ready(ClientContext& context, std::uint64_t process, std::uint32_t member);
+std::uint32_t endpoint_after(const ClientConn& conn, std::uint32_t member);
+bool is_ready(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
 
-// ---- What happens to a connection
+// ---- Losing a connection
 
-// Brings the process's connections up to the present.
-void update_connections(ClientContext& context, Process& process);
-// A message for the process has arrived, which postpones its next ping.
-void note_read(ClientContext& context, std::uint64_t process, std::uint32_t member);
-// The process has sent something, for which TCP expects an acknowledgment.
-void record_write(ClientContext& context, std::uint64_t process, std::uint32_t member);
+// A message has arrived, which postpones the next ping.
+void record_read(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
+// Something has been sent, for which TCP expects an acknowledgment.
+void record_write(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
 // The member's end of the connection is gone. Returns what that means to a request that was sent on it.
-Setback record_reset(ClientContext& context, Process& process, std::uint32_t member);
-// Sets the process's timer to the moment when it gives up the first of its silent connections.
-void schedule_pings(ClientContext& context, std::uint64_t number);
+Setback record_reset(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
+// Returns when the first silent connection will be given up. gRPC pings only those `in_use`, by a call or a stream.
+std::optional<Nanos> schedule_pings(const ConnectionContext& context, ClientConn& conn,
+                                    const server::EndpointSet& in_use);
 // Closes the connections whose time is up, and returns why.
-std::vector<Setback> close_silent_connections(ClientContext& context, std::uint64_t number);
+std::vector<Setback> close_silent_connections(const ConnectionContext& context, ClientConn& conn);
+// Whether the network drops what the client sends to such a member, or what it sends back.
+bool loses_packets(MemberReach reach);
 
 }  // namespace orrery::client

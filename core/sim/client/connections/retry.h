@@ -26,27 +26,26 @@
 #include "base/result.h"
 #include "base/strong_types.h"
 #include "proto/rpc/rpc.h"
-#include "sim/client/calls.h"
+#include "sim/client/decision.h"
 
 namespace orrery::client {
 
-struct ClientContext;
+struct CallContext;
+struct UnaryCall;
 
 inline constexpr std::uint32_t kMaxAttempts = 100;
 
-bool is_repeatable(const rpc::Request& request);
-bool is_unavailable(const Error& error);
-// A request that is sent again after a new login uses up an attempt too.
-bool has_attempts_left(const ClientContext& context, const Call& call);
-// Whether the call's pending request may be sent again. `endpoints` is the number of members that it may go to.
-bool is_safe_to_retry(const ClientContext& context, const Call& call, const Setback& setback,
-                      std::size_t endpoints);
+// Whether the call may be sent again after this failure, by the table above.
+bool is_safe_to_retry(const CallContext& context, const UnaryCall& call, const Setback& setback);
+// Whether the error says that the call's auth token is invalid or stale, so that logging in again may help.
+bool wants_new_token(const UnaryCall& call, const Error& error);
+// The same, and the call has an attempt left for that.
+bool may_log_in_again(const CallContext& context, const UnaryCall& call, const Setback& setback);
 // The pause before the next attempt, after `attempts` have failed.
 Nanos retry_pause(std::uint32_t attempts, std::size_t endpoints);
-// Whether the error says that the call's auth token is invalid or stale, so that logging in again may help.
-bool wants_new_token(const Call& call, const Error& error);
-// Whether the error is an early release giving up on a lease grant that no leader has taken. That is a bare Go error,
-// which clientv3 does not retry.
-bool has_ended_unproposed(const Call& call, const Error& error);
+
+bool is_repeatable(const rpc::Request& request);
+// Whether the error has the gRPC status Unavailable.
+bool is_unavailable(const Error& error);
 
 }  // namespace orrery::client

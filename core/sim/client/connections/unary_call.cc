@@ -1,300 +1,248 @@
+// The steps of a call in the order in which they run, then the call itself, and last its deadline and other details.
 #include "sim/client/connections/unary_call.h"
 
 #include <utility>
-#include <vector>
 
-#include "base/text.h"
 #include "sim/client/connections/retry.h"
-#include "sim/client/etcdctl/command.h"
-#include "sim/client/programs/program_api.h"
-#include "sim/client/streams/watch_stream.h"
 
 namespace orrery::client {
 namespace {
 
 using server::CallAnswer;
+using UnaryPhase = UnaryCall::Phase;
+// Each case of the call returns its next phase, or its result.
+using PhaseOrResult = OneOf<UnaryPhase, CallResult>;
 
-// ---- Deadlines
-
-// A new client logs in while it is being made, within its dial timeout. The request's timeout may be running
-// already, but cannot interrupt that.
-void set_deadline(const ClientContext& context, Call& call) {
-  constexpr Nanos kDialTimeout = seconds(2);
-  constexpr Nanos kNever{std::int64_t{1} << 62};
-  Nanos timeout = context.settings().calls.client_timeout;
-  if (call.plan.timeout != Nanos(0)) timeout = call.plan.timeout;
-  if (call.auth.is_first) timeout = kDialTimeout;
-  call.has_deadline = call.auth.is_first || !call.plan.waits_forever;
-  const Nanos start = call.plan.timeout_covers_login ? call.invoked : context.now();
-  call.deadline = call.has_deadline ? start + timeout.value() : kNever;
+void set_call_timer(ConnectionContext& context, const UnaryCall& call, std::optional<Nanos> due) {
+  context.set_timer({TimerId::Kind::Call, call.number()}, due);
 }
 
-// ---- Logging in
-
-bool only_logs_in(const Call& call) {
-  return get_if<rpc::AuthenticateRequest>(get_if<rpc::AuthRequest>(&call.request)) != nullptr;
+CallResult failed(const UnaryCall& call, const Error& error) {
+  return {.answer = {.call = call.number(), .error = error, .response = {}}};
 }
 
-void login_failed(ClientContext& context, std::uint64_t number, CallAnswer answer) {
-  Call& call = context.call(number);
-  if (survives_failed_login(call))
-    return record_endpoint_result(context, number, std::move(answer));
-  call.auth.is_pending = false;
-  call.auth.has_failed =
-      call.login_for_watch == 0 || !retry_watch_login(context, call, *answer.error);
-  finish(context, number, std::move(answer));
+CallResult timed_out(const UnaryCall& call, const Error& error) {
+  return {.answer = failed(call, error).answer, .has_timed_out = true};
 }
 
-// If auth is not enabled, the call proceeds without a token.
-void on_login_response(ClientContext& context, std::uint64_t number, const CallAnswer& answer) {
-  if (answer.error && answer.error->code != Errc::AuthNotEnabled)
-    return login_failed(context, number, answer);
-  Call& call = context.call(number);
+// -- Send
+
+void send_attempt(CallContext& context, UnaryCall& call, std::uint32_t member) {
+  set_call_timer(context, call, std::nullopt);
+  call.via = member;
+  call.asked = context.now();
+  call.is_connecting = !is_ready(context, context.conn, member);
+  server::CallRequest message = message_of(call, context.request);
+  // A request that is sent ahead of its handshake must not take effect after its caller has given up.
+  if (call.has_deadline && (call.options.sends_timeout || call.is_connecting))
+    message.timeout = Nanos(call.deadline - context.now());
+  record_write(context, context.conn, member);
+  context.send(member, std::move(message));
+}
+
+void await_connection(CallContext& context, UnaryCall& call) {
+  call.is_connecting = false;
+  set_call_timer(context, call, next_chance(context, context.conn, route_of(call)));
+}
+
+// -- After a login
+
+bool is_login(const rpc::Request& request) {
+  return get_if<rpc::AuthenticateRequest>(get_if<rpc::AuthRequest>(&request)) != nullptr;
+}
+
+// Returns Send, unless the token was all that the caller wanted, or the login has used up the request's time.
+PhaseOrResult after_login(CallContext& context, UnaryCall& call, const CallAnswer& answer) {
   take_token(context, call, answer);
-  return_to_own_endpoint(call);
-  if (std::exchange(call.auth.is_first, false)) restart_deadline(context, number);
-  // The login may have used up the request's time.
-  if (call.plan.timeout_covers_login && call.deadline <= context.now())
-    return finish(context, number, {number, deadline_exceeded(context), {}});
-  if (!only_logs_in(call)) return send_call(context, number);
-  if (call.login_for_watch != 0) watch_logged_in(context, call);
-  finish(context, number, {.call = number, .error = {}, .response = answer.response});
+  if (call.options.only_at != 0) call.via = call.options.only_at;
+  if (std::exchange(call.auth.is_first, false)) restart_deadline(context, call);
+  if (call.options.timeout_covers_login && call.deadline <= context.now())
+    return timed_out(call, deadline_exceeded(context));
+  if (!is_login(context.request)) return UnaryPhase::Send;
+  return CallResult{.answer = {.call = call.number(), .error = {}, .response = answer.response}};
 }
 
-bool may_log_in_again(const ClientContext& context, const Call& call) {
-  if (server::clients_log_in_without_limit(context.settings().model())) return true;
-  return has_attempts_left(context, call);
-}
+// -- After a failure
 
-void log_in_again(ClientContext& context, std::uint64_t number, const Setback& rejection) {
-  Call& call = context.call(number);
+UnaryPhase log_in_again(CallContext& context, UnaryCall& call, const Setback& rejection) {
   if (!call.auth.token.empty()) {
     call.auth.rejections.push_back(*rejection.error);
-    context.decide({.kind = ClientDecision::Kind::LoggedInAgain,
-                    .about = route_of(call, number).about,
-                    .reason = rejection});
+    context.record(
+        {.kind = ClientDecision::Kind::LoggedInAgain, .about = call.about, .reason = rejection});
   }
   call.auth.is_pending = true;
-  send_call(context, number);
+  return UnaryPhase::Send;
 }
 
-// ---- Attempts
+// Takes the next endpoint, and returns Send or BackOff.
+UnaryPhase retry(CallContext& context, UnaryCall& call, const Setback& setback) {
+  const bool was_read = setback.kind != Setback::Kind::Refused;
+  const Nanos pause =
+      was_read ? retry_pause(call.attempts, endpoint_count(context, call)) : Nanos(0);
+  if (call.options.counts_attempts) ++call.attempts;
+  if (!route_of(call).is_pinned) call.via = endpoint_after(context.conn, call.via);
+  call.setback = setback;
+  // Without a connection, the call is going to wait longer than the pause anyway.
+  if (pause == Nanos(0) || next_chance(context, context.conn, route_of(call)) != context.now())
+    return UnaryPhase::Send;
+  context.record(
+      {.kind = ClientDecision::Kind::Waits, .about = call.about, .reason = setback, .wait = pause});
+  set_call_timer(context, call, context.now() + pause.value());
+  return UnaryPhase::BackOff;
+}
 
-// A response can come after the deadline, or belong to an attempt on a connection that the client has closed since.
-bool awaits(const Call& call, std::uint32_t from, const CallAnswer& answer) {
-  if (call.returned || call.progress != SendState::Sent || call.via != from) return false;
+// A lost connection does not tell whether a member can have read this request. Only the call knows that.
+Setback as_it_concerns(const UnaryCall& call, Setback lost) {
+  if (call.is_connecting) return {Setback::Kind::Refused, lost.member};
+  if (lost.kind == Setback::Kind::Refused) lost.kind = Setback::Kind::ConnectionBroke;
+  return lost;
+}
+
+PhaseOrResult after_failure(CallContext& context, UnaryCall& call, const Setback& setback) {
+  call.is_connecting = false;
+  /// True if the member has rejected the call's auth token.
+  if (may_log_in_again(context, call, setback)) return log_in_again(context, call, setback);
+
+  const Error error = setback.error.value_or(fail(Errc::Unavailable).error());
+  // If auth is not enabled, the call goes on without a token.
+  if (call.auth.is_pending && error.code == Errc::AuthNotEnabled)
+    return after_login(context, call, failed(call, error).answer);
+  if (!call.options.retries) return failed(call, error);
+
+  // A put may be in the log already, and a second copy could overwrite a later write.
+  /// True if it is safe to send the request again.
+  if (is_safe_to_retry(context, call, setback)) return retry(context, call, setback);
+  // A stream whose login fails will try again, and record that instead.
+  if (is_unavailable(error) && call.about.watch == 0)
+    context.record(
+        {.kind = ClientDecision::Kind::DidNotRetry, .about = call.about, .reason = setback});
+  return failed(call, error);
+}
+
+// -- The call
+
+PhaseOrResult unary_call(CallContext& context, UnaryCall& call, const CallEvent& event) {
+  // The deadline ends any of the waits below.
+  if (const auto* passed = get_if<DeadlinePassed>(&event)) return timed_out(call, passed->error);
+  switch (call.phase) {
+    case UnaryPhase::Send: {
+      const auto member = choose_member(context, context.conn, route_of(call), call.setback);
+      /// Go on only if the client has a connection to send the request on.
+      if (!member.has_value()) {
+        await_connection(context, call);
+        return UnaryPhase::AwaitConnection;
+      }
+      send_attempt(context, call, *member);
+      return UnaryPhase::AwaitAnswer;
+    }
+
+    case UnaryPhase::AwaitAnswer: {  // waits for the member's answer, or the loss of its connection
+      const auto* answer = get_if<CallAnswer>(&event);
+      if (answer == nullptr)
+        return after_failure(context, call, as_it_concerns(call, get<Setback>(event)));
+      record_read(context, context.conn, call.via);
+      if (answer->error)
+        return after_failure(context, call,
+                             {Setback::Kind::ErrorResponse, call.via, answer->error});
+      if (call.auth.is_pending) return after_login(context, call, *answer);
+      return CallResult{.answer = *answer};
+    }
+
+    case UnaryPhase::AwaitConnection:  // waits for the next dial
+    case UnaryPhase::BackOff:          // waits for the end of the pause
+      return UnaryPhase::Send;
+  }
+  return call.phase;
+}
+
+}  // namespace
+
+std::optional<CallResult> resume_call(CallContext& context, UnaryCall& call,
+                                      const CallEvent& event) {
+  for (;;) {
+    PhaseOrResult next = unary_call(context, call, event);
+    if (auto* result = get_if<CallResult>(&next)) return std::move(*result);
+    call.phase = get<UnaryPhase>(next);
+    if (call.phase != UnaryPhase::Send) return std::nullopt;  // all other phases wait
+  }
+}
+
+void send_call(CallContext& context, UnaryCall& call) {
+  call.phase = UnaryPhase::Send;
+  resume_call(context, call, TimerFired{});
+}
+
+// A login and its request have the same number, so only the kind of a response tells which of them it is for.
+bool awaits(const UnaryCall& call, std::uint32_t from, const CallAnswer& answer) {
+  if (call.phase != UnaryPhase::AwaitAnswer || call.via != from) return false;
   const bool has_token =
       get_if<rpc::AuthenticateResponse>(get_if<rpc::AuthResponse>(&answer.response)) != nullptr;
   return answer.error || call.login.name.empty() || has_token == call.auth.is_pending;
 }
 
-void retry(ClientContext& context, std::uint64_t number, const Setback& setback,
-           std::size_t endpoints) {
-  Call& call = context.call(number);
-  const Route route = route_of(call, number);
-  const bool was_sent = setback.kind != Setback::Kind::Refused;
-  const Nanos pause = was_sent ? retry_pause(call.attempts, endpoints) : Nanos(0);
-  // A search for the leader counts the endpoints that it has asked instead.
-  if (!call.plan.finds_leader) ++call.attempts;
-  if (!route.is_pinned) call.via = endpoint_after(context.process(call.process), call.via);
-  call.setback = setback;
-  // Without a connection, the call is going to wait longer than that anyway.
-  if (pause == Nanos(0) || next_chance(context, route_of(call, number)) != context.now())
-    return send_call(context, number);
-  call.progress = SendState::BacksOff;
-  context.decide({.kind = ClientDecision::Kind::Waits,
-                  .about = route.about,
-                  .reason = setback,
-                  .wait = pause});
-  context.set_timer({TimerId::Kind::Call, number}, context.now() + pause.value());
+// -- Its deadline
+
+// A new client logs in while it is being made, within its dial timeout. The request's timeout may be running already,
+// but cannot interrupt that.
+void set_deadline(const ConnectionContext& context, UnaryCall& call) {
+  constexpr Nanos kDialTimeout = seconds(2);
+  constexpr Nanos kNever{std::int64_t{1} << 62};
+  const std::optional<Nanos> timeout = call.auth.is_first ? kDialTimeout : call.options.timeout;
+  const Nanos start = call.options.timeout_covers_login ? call.invoked : context.now();
+  call.has_deadline = timeout.has_value();
+  call.deadline = timeout ? start + timeout->value() : kNever;
 }
 
-// The last attempt has brought a response or an error.
-void conclude(ClientContext& context, std::uint64_t number, const CallAnswer& answer) {
-  if (context.call(number).auth.is_pending) return on_login_response(context, number, answer);
-  take_response(context, number, answer);
-}
-
-}  // namespace
-
-// ---- The loop
-
-std::uint64_t open_call(ClientContext& context, Call call) {
-  if (call.process == 0) {
-    Process process = process_for(context, call.fixed_via ? call.via : 0, call.endpoints);
-    process.pings = true;
-    if (call.fixed_via || call.is_at_own_endpoint()) process.avoids_silent_members = false;
-    call.process = start_process(context, std::move(process));
-  }
-  const std::uint64_t number = context.client.next_call++;
-  context.process(call.process).calls.push_back(number);
-  call.hashes_all = context.hashes_all();
-  call.invoked = call.asked = context.now();
-  set_deadline(context, call);
-  context.client.calls.put(number, std::move(call));
-  context.client.open_calls.put(number, true);
-  context.client.pending_work.opened.push_back(number);
-  send_call(context, number);
-  return number;
-}
-
-void send_call(ClientContext& context, std::uint64_t number) {
-  Call& call = context.call(number);
-  const Route route = route_of(call, number);
-  const TimerId timer{TimerId::Kind::Call, number};
-  const std::uint32_t member = choose_member(context, route, call.setback);
-  call.is_connecting = member != 0 && !is_ready(context, call.process, member);
-  /// Go on only if the client has a connection to send the request on.
-  if (member == 0) {
-    call.progress = SendState::AwaitsConnection;
-    return context.set_timer(timer, next_chance(context, route));
-  }
-  context.set_timer(timer, std::nullopt);
-  call.progress = SendState::Sent;
-  call.via = member;
-  call.asked = context.now();
-  server::CallRequest request = request_message(call, number);
-  if (call.has_deadline && (call.plan.has_chosen_timeout || call.is_connecting))
-    request.timeout = Nanos(call.deadline - context.now());
-  record_write(context, call.process, member);
-  context.send(member, std::move(request));
-}
-
-void on_call_answer(ClientContext& context, std::uint32_t from, const CallAnswer& answer) {
-  const Call* call = context.client.calls.find(answer.call);
-  if (call == nullptr || !awaits(*call, from, answer)) return;
-  note_read(context, call->process, from);
-  if (!answer.error) return conclude(context, answer.call, answer);
-
-  const Setback setback{Setback::Kind::ErrorResponse, from, answer.error};
-  /// True if the member has rejected the call's auth token.
-  if (!call->auth.is_pending && wants_new_token(*call, *answer.error) &&
-      may_log_in_again(context, *call))
-    return log_in_again(context, answer.call, setback);
-  attempt_failed(context, answer.call, setback);
-}
-
-void attempt_failed(ClientContext& context, std::uint64_t number, Setback setback) {
-  Call& call = context.call(number);
-  // Only the call knows whether a member can have read its request.
-  const bool was_unread = std::exchange(call.is_connecting, false);
-  if (!setback.error && was_unread) setback.kind = Setback::Kind::Refused;
-  if (setback.kind == Setback::Kind::Refused && !was_unread)
-    setback.kind = Setback::Kind::ConnectionBroke;
-  const Route route = route_of(call, number);
-  const Error error = setback.error.value_or(fail(Errc::Unavailable).error());
-
-  // A call that does not wait for a ready connection gets one attempt.
-  if (!waits_for_ready(call)) {
-    if (setback.error) return conclude(context, number, {number, error, {}});
-    return record_endpoint_result(context, number, {number, deadline_exceeded(context), {}});
-  }
-  // The keep-alive stream recovers in its own way.
-  if (call.is_keep_alive && !only_logs_in(call))
-    return conclude(context, number, {number, error, {}});
-
-  const std::size_t endpoints =
-      route.is_pinned ? 1 : context.process(call.process).endpoints.size();
-  /// True if it is safe to send the request again.
-  if (is_safe_to_retry(context, call, setback, endpoints))
-    return retry(context, number, setback, endpoints);
-  if (is_unavailable(error) && call.login_for_watch == 0) {
-    context.decide(
-        {.kind = ClientDecision::Kind::DidNotRetry, .about = route.about, .reason = setback});
-  }
-  conclude(context, number, {number, error, {}});
-}
-
-void deadline_passed(ClientContext& context, std::uint64_t number) {
-  const Call& call = context.call(number);
-  CallAnswer answer{.call = number, .error = error_at_deadline(context, call), .response = {}};
-  if (call.auth.is_pending && (call.login_for_watch != 0 || blames_login_for_deadline(call)))
-    return login_failed(context, number, std::move(answer));
-  if (call.is_at_own_endpoint()) return record_endpoint_result(context, number, std::move(answer));
-  finish(context, number, std::move(answer));
-}
-
-void finish(ClientContext& context, std::uint64_t number, CallAnswer answer) {
-  Call& call = context.call(number);
-  call.returned = context.now();
-  if (context.effects.noting()) {
-    context.effects.note(text("c{} has its answer to `{}`: {}", context.client.no, call.line,
-                              answer.error ? answer.error->detail : "ok"));
-  }
-  call.answer = std::move(answer);
-  context.client.open_calls.erase(number);
-  context.client.lease_calls.add(number, call);
-  context.client.pending_work.closed.push_back(number);
-  context.set_timer({TimerId::Kind::Call, number}, std::nullopt);
-  if (call.process != 0) std::erase(context.process(call.process).calls, number);
-  if (call.program == 0) return;
-  PendingInput notice;
-  notice.call = number;
-  notice.answer = *call.answer;
-  notify_program(context, call.program, notice);
-}
-
-void abandon(ClientContext& context, std::uint64_t number) {
-  finish(context, number, {number, fail(Errc::Unavailable).error(), {}});
-}
-
-// ---- Details
-
-Route route_of(const Call& call, std::uint64_t number) {
-  return {.process = call.process,
-          .first = call.via,
-          .is_pinned = call.fixed_via || call.is_at_own_endpoint(),
-          .about = {.call = number, .watch = call.login_for_watch, .program = call.program}};
-}
-
-void restart_deadline(ClientContext& context, std::uint64_t number) {
-  if (server::clients_ignore_silence(context.settings().model())) return;
-  Call& call = context.call(number);
-  context.client.pending_work.extended.emplace_back(number, call.deadline);
+void restart_deadline(ConnectionContext& context, UnaryCall& call) {
+  if (!context.has_correction(Correction::DeadlinesRestart)) return;
+  context.shared.moved_deadlines.emplace_back(call.number(), call.deadline);
   call.auth.is_first = false;
   set_deadline(context, call);
 }
 
-Error deadline_exceeded(const ClientContext& context) {
+Error deadline_exceeded(const ConnectionContext& context) {
   return {.code = Errc::Timeout,
           .detail = std::string(kContextDeadline),
           .hashes_prose = context.settings().hashes_prose()};
 }
 
-Setback failure_of(const Call& call, const Error& error) {
-  if (error.code == Errc::Unavailable) return {Setback::Kind::ConnectionBroke, call.via};
-  if (error.detail != kContextDeadline) return {Setback::Kind::ErrorResponse, call.via, error};
-  return call.setback.value_or(Setback{Setback::Kind::NoResponse, call.via});
+// -- Details
+
+Route route_of(const UnaryCall& call) {
+  const bool is_free = call.auth.is_pending && call.options.logs_in_anywhere;
+  return {
+      .first = call.via, .is_pinned = call.options.only_at != 0 && !is_free, .about = call.about};
 }
 
-server::CallRequest request_message(const Call& call, std::uint64_t number) {
+std::size_t endpoint_count(const CallContext& context, const UnaryCall& call) {
+  return route_of(call).is_pinned ? 1 : context.conn.endpoints.size();
+}
+
+server::CallRequest message_of(const UnaryCall& call, const rpc::Request& request) {
   if (!call.auth.is_pending)
-    return {.call = number, .request = call.pending_request(), .token = call.auth.token};
+    return {.call = call.number(), .request = request, .token = call.auth.token};
   const rpc::AuthenticateRequest login{call.login.name, call.login.password};
-  return {.call = number, .request = rpc::AuthRequest(login), .token = {}};
+  return {.call = call.number(), .request = rpc::AuthRequest(login), .token = {}};
 }
 
-Call new_login(const std::string& line, const Login& login) {
-  Call call;
-  call.line = line;
-  call.request = rpc::AuthRequest(rpc::AuthenticateRequest{login.name, {}});
-  call.login = login;
-  call.auth.is_pending = true;
-  return call;
-}
-
-std::string kept_token(const ClientContext& context, const Login& login) {
+std::string kept_token(const ConnectionContext& context, const Login& login) {
   const std::string* token =
-      login.keeps_token ? context.client.kept_tokens.find(login.name) : nullptr;
+      login.keeps_token ? context.shared.kept_tokens.find(login.name) : nullptr;
   return token == nullptr ? "" : *token;
 }
 
-void take_token(ClientContext& context, Call& call, const CallAnswer& answer) {
+void take_token(ConnectionContext& context, UnaryCall& call, const CallAnswer& answer) {
   call.auth.is_pending = false;
   call.auth.token.clear();
   if (!answer.error)
     call.auth.token = get<rpc::AuthenticateResponse>(get<rpc::AuthResponse>(answer.response)).token;
-  if (call.login.keeps_token) context.client.kept_tokens.put(call.login.name, call.auth.token);
+  if (call.login.keeps_token) context.shared.kept_tokens.put(call.login.name, call.auth.token);
+}
+
+Setback failure_of(const UnaryCall& call, const Error& error) {
+  if (error.code == Errc::Unavailable) return {Setback::Kind::ConnectionBroke, call.via};
+  if (error.detail != kContextDeadline) return {Setback::Kind::ErrorResponse, call.via, error};
+  return call.setback.value_or(Setback{Setback::Kind::NoResponse, call.via});
 }
 
 }  // namespace orrery::client

@@ -1,4 +1,5 @@
-// CallPlan says what etcdctl does around the request of a call: how it finds its endpoints, and when it logs in.
+// CallPlan says what an etcdctl command does around its request: how it finds its endpoints, when it logs in, and how
+// long it waits. The command's flags decide that, and command.cc turns it into the options of each call.
 //   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, move_leader_command.go)
 #pragma once
 

@@ -1,14 +1,17 @@
-// A command of etcdctl: the caller of the unary calls in connections/unary_call.h.
+// A command of etcdctl: the first caller of a unary call (connections/unary_call.h).
 //
-// clientv3 knows nothing of commands. It gets a request and some options, and returns a response or an error. etcdctl
-// chooses the options when the command begins, and decides afterward whether the command is over. The layer below
-// calls the functions here, and reads the options in Call::plan.
+// clientv3 knows nothing of commands. It gets a request and some options, and returns a response or an error. So a
+// command does two things:
+//
+//   begin_command       it makes a client, chooses its deadline, and sends its first request
+//   on_command_result   it looks at each result, and either ends or sends another request
+//
+// Most commands, such as `put` and `get`, end with their first result. compound_calls.h has the others.
 //
 //   differs: a member ends a call at the client's own deadline, so timing decides whether etcdctl prints the member's
 //            error or its own "context deadline exceeded". Orrery's prints its own, except "no leader" for
 //            `member promote`.
-//   in: command.cc, compound_calls.cc, each_endpoint.cc
-//   from: etcd etcdctl/ctlv3/command
+//   from: etcd etcdctl/ctlv3/command; its flags --dial-timeout and --command-timeout
 #pragma once
 
 #include <cstdint>
@@ -19,26 +22,14 @@
 
 namespace orrery::client {
 
-// ---- The options of a call
+void begin_command(ClientContext& context, const BeginCall& command);
+void on_command_result(ClientContext& context, std::uint64_t number, CallResult result);
 
+// The options of the command's next request, which follow from its plan.
+CallOptions options_for(const Call& call, const server::Settings& settings);
 // The time that the command has for its request. Absent if it has no deadline.
 std::optional<Nanos> timeout_of(const BeginCall& command, const server::Settings& settings);
-// gRPC's WaitForReady: whether a call waits for a member that is down, and is retried.
-bool waits_for_ready(const Call& call);
-// Whether a failed login is only one endpoint's result, and the command goes on to the next.
-bool survives_failed_login(const Call& call);
-// Whether a deadline that passes during the login counts as a failure of that login.
-bool blames_login_for_deadline(const Call& call);
+// The error with which the call ends at its deadline.
 Error error_at_deadline(const ClientContext& context, const Call& call);
-
-// ---- What the command does next
-
-// After a login, which may have used another endpoint than the one whose turn it is.
-void return_to_own_endpoint(Call& call);
-// Handles the final response to the pending request. The command sends its next request, or ends.
-void take_response(ClientContext& context, std::uint64_t number, const server::CallAnswer& answer);
-// Records one endpoint's response, and then calls the next endpoint or ends the command.
-void record_endpoint_result(ClientContext& context, std::uint64_t number,
-                            server::CallAnswer answer);
 
 }  // namespace orrery::client

@@ -2,33 +2,34 @@
 
 #include <utility>
 
-#include "sim/client/connections/unary_call.h"
-#include "sim/client/etcdctl/command.h"
-
 namespace orrery::client {
 namespace {
 
 using server::CallAnswer;
+
+// ---- `auth enable`
 
 bool enables_auth(const rpc::Request& request) {
   return get_if<rpc::AuthEnableRequest>(get_if<rpc::AuthRequest>(&request)) != nullptr;
 }
 
 // If `auth enable` fails for lack of the root role, creates the role, grants it to the user root and tries again.
-bool goes_on_enabling(Call& call, const CallAnswer& answer) {
-  if (!call.auxiliary.empty()) {
+bool goes_on_enabling(CommandState& command, const CallAnswer& answer) {
+  if (!command.auxiliary.empty()) {
     const bool role_exists = answer.error && answer.error->code == Errc::RoleAlreadyExist;
     if (answer.error && !role_exists) return false;
-    call.auxiliary.erase(call.auxiliary.begin());
+    command.auxiliary.erase(command.auxiliary.begin());
     return true;
   }
   if (!answer.error || answer.error->code != Errc::RootRoleNotExist) return false;
-  call.auxiliary = {rpc::AuthRequest(rpc::AuthRoleAddRequest{"root"}),
-                    rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{"root", "root"})};
+  command.auxiliary = {rpc::AuthRequest(rpc::AuthRoleAddRequest{"root"}),
+                       rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{"root", "root"})};
   return true;
 }
 
-// Whether this is `alarm disarm`, for which the client lists the alarms and then deactivates each one.
+// ---- `alarm disarm`
+
+// The client lists the alarms and then deactivates each one.
 bool disarms_all(const rpc::Request& request) {
   const auto* alarm = get_if<rpc::AlarmRequest>(get_if<rpc::MaintenanceRequest>(&request));
   return alarm != nullptr && alarm->action == rpc::AlarmAction::Deactivate &&
@@ -39,53 +40,66 @@ const std::vector<rpc::AlarmMember>& alarms_in(const rpc::Response& response) {
   return get<rpc::AlarmResponse>(get<rpc::MaintenanceResponse>(response)).alarms;
 }
 
-bool goes_on_disarming(Call& call, const CallAnswer& answer) {
+bool goes_on_disarming(CommandState& command, const CallAnswer& answer) {
   if (answer.error) return false;
   const auto& request =
-      get<rpc::AlarmRequest>(get<rpc::MaintenanceRequest>(call.auxiliary.front()));
+      get<rpc::AlarmRequest>(get<rpc::MaintenanceRequest>(command.auxiliary.front()));
   const bool listed = request.action == rpc::AlarmAction::Get;
-  call.auxiliary.erase(call.auxiliary.begin());
+  command.auxiliary.erase(command.auxiliary.begin());
   for (const rpc::AlarmMember& alarm : alarms_in(answer.response)) {
     if (!listed) {
-      call.alarms.push_back(alarm);
+      command.alarms.push_back(alarm);
       continue;
     }
-    call.auxiliary.emplace_back(rpc::MaintenanceRequest(
+    command.auxiliary.emplace_back(rpc::MaintenanceRequest(
         rpc::AlarmRequest{rpc::AlarmAction::Deactivate, alarm.member_id, alarm.alarm}));
   }
-  return !call.auxiliary.empty();
+  return !command.auxiliary.empty();
 }
 
+// ---- `user get --detail`
+
 // The first response names the user's roles, and each later one describes one of them.
-bool goes_on_getting_roles(Call& call, const CallAnswer& answer) {
+bool goes_on_getting_roles(CommandState& command, std::uint32_t via, const CallAnswer& answer) {
   if (answer.error) return false;
-  call.parts.push_back({.via = call.via, .took = {}, .answer = answer});
-  if (!call.auxiliary.empty()) {
-    call.auxiliary.erase(call.auxiliary.begin());
-    return !call.auxiliary.empty();
+  command.parts.push_back({.via = via, .took = {}, .answer = answer});
+  if (!command.auxiliary.empty()) {
+    command.auxiliary.erase(command.auxiliary.begin());
+    return !command.auxiliary.empty();
   }
   const auto& user = get<rpc::AuthUserGetResponse>(get<rpc::AuthResponse>(answer.response));
   for (const std::string& role : user.roles) {
-    call.auxiliary.emplace_back(rpc::AuthRequest(rpc::AuthRoleGetRequest{role}));
+    command.auxiliary.emplace_back(rpc::AuthRequest(rpc::AuthRoleGetRequest{role}));
   }
-  return !call.auxiliary.empty();
+  return !command.auxiliary.empty();
 }
+
+// ---- Any command
 
 // Returns true if the call needs another request before it completes: an auxiliary request, or the call itself again.
 bool goes_on(Call& call, const CallAnswer& answer) {
   if (enables_auth(call.request)) return goes_on_enabling(call, answer);
-  if (call.plan.gets_roles) return goes_on_getting_roles(call, answer);
+  if (call.plan.gets_roles) return goes_on_getting_roles(call, call.via, answer);
   return disarms_all(call.request) && goes_on_disarming(call, answer);
 }
 
 // Reassembles a streamed snapshot. Its last chunk is the checksum of the others.
-void join_chunks(Call& call, CallAnswer& last) {
+void join_chunks(const Call& call, CallAnswer& last) {
   if (call.chunks.empty() || last.error) return;
   auto& snapshot = get<rpc::SnapshotResponse>(get<rpc::MaintenanceResponse>(last.response));
   Bytes whole;
   for (const Blob& chunk : call.chunks) whole += chunk.view();
   whole += snapshot.blob.view();
   snapshot.blob = Blob(whole);
+}
+
+// Puts the command's answer together from its last response and what it has collected.
+CallAnswer whole_answer(const Call& call, CallAnswer last) {
+  join_chunks(call, last);
+  if (!last.error && call.plan.gets_roles) last = call.parts.front().answer;
+  if (!call.alarms.empty())
+    last.response = rpc::MaintenanceResponse(rpc::AlarmResponse{{}, call.alarms});
+  return last;
 }
 
 }  // namespace
@@ -98,17 +112,13 @@ void plan_first_request(Call& call) {
   call.auth.is_pending = !call.login.name.empty() && call.auth.token.empty() && !logs_in_later;
 }
 
-void take_response(ClientContext& context, std::uint64_t number, const CallAnswer& answer) {
-  if (searches_on(context, number, answer)) return;
-  Call& call = context.call(number);
-  if (goes_on(call, answer)) return context.library.send_call(context, number);
-  CallAnswer last = answer;
-  join_chunks(call, last);
-  if (!last.error && call.plan.gets_roles) last = call.parts.front().answer;
-  if (!call.alarms.empty())
-    last.response = rpc::MaintenanceResponse(rpc::AlarmResponse{{}, call.alarms});
-  if (call.each) return record_endpoint_result(context, number, std::move(last));
-  finish(context, number, std::move(last));
+CommandOutcome take_response(ClientContext& context, Call& call, CallAnswer answer) {
+  if (call.plan.finds_leader) return take_leader_status(call, std::move(answer));
+  if (!call.plan.lists_members_at.empty())
+    return take_member_list(context, call, std::move(answer));
+  if (call.each) return take_endpoint_result(context, call, std::move(answer));
+  if (goes_on(call, answer)) return kSendsAnother;
+  return whole_answer(call, std::move(answer));
 }
 
 }  // namespace orrery::client

@@ -1,13 +1,16 @@
-// Implements the calls that go to several endpoints in turn: `endpoint` and `defrag`, which report on each, and
-// `move-leader`, which looks for the leader.
+// The commands that go to several endpoints in turn: `endpoint` and `defrag`, which report on each, and `move-leader`,
+// which looks for the leader.
+//
+//   with --cluster, ask any endpoint for the list of members         take_member_list
+//   for each endpoint: make a client, log in, and send the request   take_endpoint_result
+//     `endpoint health` also asks for its alarms
+//
 //   differs: etcdctl checks the health of all endpoints at once and prints the results as they come. Orrery's checks
 //            them in turn, so it takes five seconds for each one that does not answer, and prints those last.
 //   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, move_leader_command.go)
 #include <algorithm>
 #include <utility>
 
-#include "sim/client/connections/unary_call.h"
-#include "sim/client/etcdctl/command.h"
 #include "sim/client/etcdctl/compound_calls.h"
 
 namespace orrery::client {
@@ -43,7 +46,7 @@ server::CallAnswer add_alarms(CallPart& part, server::CallAnswer alarms) {
 
 // Points the call at the next endpoint on its list. etcdctl makes a new client for each.
 void turn_to_next_endpoint(ClientContext& context, Call& call) {
-  if (call.process != 0) context.process(call.process).connections.clear();
+  if (call.process != 0) context.conn_of(call.process).connections.clear();
   call.setback.reset();
   call.asked = context.now();
   call.via = call.endpoints[call.parts.size()];
@@ -58,10 +61,7 @@ void turn_to_next_endpoint(ClientContext& context, Call& call) {
 
 }  // namespace
 
-void return_to_own_endpoint(Call& call) {
-  if (call.is_at_own_endpoint() && call.auxiliary.empty())
-    call.via = call.endpoints[call.parts.size()];
-}
+// ---- Finding the endpoints
 
 void begin_search(Call& call) {
   if (call.plan.finds_leader) {
@@ -76,37 +76,36 @@ void begin_search(Call& call) {
   call.via = call.endpoints.front();
 }
 
-bool searches_on(ClientContext& context, std::uint64_t number, const server::CallAnswer& answer) {
-  Call& call = context.call(number);
-  if (!call.plan.finds_leader && call.plan.lists_members_at.empty()) return false;
-  if (answer.error) {
-    finish(context, number, answer);
-    return true;
-  }
-  if (!call.plan.finds_leader) {
-    std::vector<std::uint32_t> members = listed_endpoints(call.plan, answer.response);
-    if (!members.empty()) call.endpoints = std::move(members);
-    call.plan.lists_members_at.clear();
-    turn_to_next_endpoint(context, call);
-    restart_deadline(context, number);
-  } else if (says_it_leads(answer.response)) {
-    call.plan.finds_leader = false;
-    call.auxiliary.clear();
-  } else if (call.attempts < call.endpoints.size()) {
-    call.via = call.endpoints[call.attempts++];
-  } else {
-    finish(context, number,
-           {.call = number, .error = fail(Errc::NotLeader).error(), .response = {}});
-    return true;
-  }
-  context.library.send_call(context, number);
-  return true;
+CommandOutcome take_member_list(ClientContext& context, Call& call, server::CallAnswer answer) {
+  if (answer.error) return answer;
+  std::vector<std::uint32_t> members = listed_endpoints(call.plan, answer.response);
+  if (!members.empty()) call.endpoints = std::move(members);
+  call.plan.lists_members_at.clear();
+  turn_to_next_endpoint(context, call);
+  restart_deadline(context, call);
+  return kSendsAnother;
 }
 
-void record_endpoint_result(ClientContext& context, std::uint64_t number,
-                            server::CallAnswer answer) {
-  Call& call = context.call(number);
-  if (!call.auxiliary.empty()) {
+// Only the leader can hand over its office, so `move-leader` asks each endpoint in turn whether it leads.
+CommandOutcome take_leader_status(Call& call, server::CallAnswer answer) {
+  if (answer.error) return answer;
+  if (says_it_leads(answer.response)) {
+    call.plan.finds_leader = false;
+    call.auxiliary.clear();
+    return kSendsAnother;
+  }
+  // Each endpoint counts as one attempt, however often its request was retried.
+  if (call.attempts >= call.endpoints.size())
+    return server::CallAnswer{answer.call, fail(Errc::NotLeader).error(), {}};
+  call.via = call.endpoints[call.attempts++];
+  return kSendsAnother;
+}
+
+// ---- Going to each
+
+CommandOutcome take_endpoint_result(ClientContext& context, Call& call, server::CallAnswer answer) {
+  const bool has_asked_for_alarms = !call.auxiliary.empty();
+  if (has_asked_for_alarms) {
     answer = add_alarms(call.parts.back(), std::move(answer));
   } else {
     call.parts.push_back(
@@ -117,15 +116,28 @@ void record_endpoint_result(ClientContext& context, std::uint64_t number,
     const bool has_answered = !answer.error || answer.error->code == Errc::PermissionDenied;
     if (call.plan.checks_alarms && has_answered && !call.auth.is_pending) {
       call.auxiliary = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
-      return context.library.send_call(context, number);
+      return kSendsAnother;
     }
   }
-  if (call.parts.size() >= call.endpoints.size()) return finish(context, number, std::move(answer));
+  if (call.parts.size() >= call.endpoints.size()) return answer;
   turn_to_next_endpoint(context, call);
-  // A redial that is still due was meant for the last endpoint.
-  if (call.plan.has_chosen_timeout) context.set_timer({TimerId::Kind::Call, number}, std::nullopt);
-  if (call.style.as_etcdctl || context.now() >= call.deadline) restart_deadline(context, number);
-  context.library.send_call(context, number);
+  if (call.style.as_etcdctl || context.now() >= call.deadline) restart_deadline(context, call);
+  return kSendsAnother;
+}
+
+bool survives_failed_login(const Call& call) {
+  return call.is_at_own_endpoint() && call.plan.logins == CallPlan::Logins::EachOrReport;
+}
+
+void choose_endpoint_options(const Call& call, CallOptions& options) {
+  const CallPlan& plan = call.plan;
+  options.counts_attempts = !plan.finds_leader;
+  options.logs_in_on_demand = plan.logs_in_on_demand();
+  if (!call.each || !plan.lists_members_at.empty()) return;
+  options.only_at = call.via;
+  options.logs_in_anywhere = plan.logins == CallPlan::Logins::Once;
+  // etcdctl waits until its deadline for an endpoint that is down. The console's own commands report that at once.
+  options.retries = call.style.as_etcdctl || plan.has_chosen_timeout;
 }
 
 }  // namespace orrery::client

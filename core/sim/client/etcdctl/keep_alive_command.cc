@@ -1,7 +1,7 @@
 // Implements `lease keep-alive`, which prints what the keep-alive stream (streams/keep_alive.h) receives.
 // from: etcd etcdctl/ctlv3/command/lease_command.go (leaseKeepAliveCommandFunc)
 #include "base/text.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/programs/handlers.h"
 
 namespace orrery::client {
 

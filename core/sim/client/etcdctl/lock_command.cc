@@ -37,9 +37,9 @@ std::string output_of_command(const LockHold& work, std::int64_t revision) {
 }
 
 // The store's revision when the holder learned that its turn had come. After a wait, its key is older than that.
-std::int64_t lock_revision(ProgramApi& api, const LockHold& work,
+std::int64_t lock_revision(const ProgramApi& api, const LockHold& work,
                            const rpc::ResponseHeader& header) {
-  if (server::locks_report_create_revision(api.step().settings().model())) return work.revision;
+  if (!api.has_correction(Correction::LocksReportCurrentRevision)) return work.revision;
   return header.revision;
 }
 

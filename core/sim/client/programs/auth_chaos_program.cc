@@ -4,7 +4,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/programs/handlers.h"
 
 namespace orrery::client {
 namespace {
@@ -96,8 +96,8 @@ void start(ProgramApi& api, Monkey& work) {
   act(api, work);
 }
 
-void answered(ProgramApi& api, Monkey& work, const PendingInput& notice) {
-  const auto& error = notice.answer.error;
+void answered(ProgramApi& api, Monkey& work, const PendingInput& input) {
+  const auto& error = input.answer.error;
   if (error) api.say(text("{:>6} ms  - {}", api.now().value() / 1'000'000, error->detail));
   if (work.operations != 0 && work.done >= work.operations) return api.end(0);
   api.sleep_until(api.now() + work.every.value());

@@ -1,7 +1,7 @@
 // Implements the list-then-watch clients: an agent that takes tasks under a prefix, and a Kubernetes-style informer.
 // from: client-go tools/cache reflector.go (ListAndWatch)
 #include "base/text.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/programs/handlers.h"
 
 namespace orrery::client {
 namespace {
@@ -72,16 +72,16 @@ void start(ProgramApi& api, ListWatch& work) {
   list(api, work);
 }
 
-void answered(ProgramApi& api, ListWatch& work, const PendingInput& notice) {
-  if (notice.call != api.program().asked || !work.listing) return;
-  if (notice.answer.error) return api.fail_with(notice.answer.error->detail);
-  take_list(api, work, get<rpc::RangeResponse>(notice.answer.response));
+void answered(ProgramApi& api, ListWatch& work, const PendingInput& input) {
+  if (input.call != api.program().asked || !work.listing) return;
+  if (input.answer.error) return api.fail_with(input.answer.error->detail);
+  take_list(api, work, get<rpc::RangeResponse>(input.answer.response));
   begin_watch(api, work, work.faults.no_revision ? 0 : work.revision + 1);
 }
 
-void on_notification(ProgramApi& api, ListWatch& work, const PendingInput& notice) {
-  const rpc::WatchResponse& response = notice.response;
-  if (notice.watch != work.watch) return;
+void on_notification(ProgramApi& api, ListWatch& work, const PendingInput& input) {
+  const rpc::WatchResponse& response = input.response;
+  if (input.watch != work.watch) return;
   if (response.canceled && !api.program().stopping) {
     const std::string why = response.compact_revision > 0
                                 ? text("compacted at {}", response.compact_revision)

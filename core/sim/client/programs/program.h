@@ -22,7 +22,7 @@
 #include "proto/rpc/rpc.h"
 #include "server/simulator/packet.h"
 #include "sim/client/connections/login.h"
-#include "sim/client/etcdctl/print_style.h"
+#include "sim/client/print_style.h"
 
 namespace orrery::client {
 
@@ -57,7 +57,7 @@ struct LockHold {
   std::uint64_t renewal = 0;      // likewise
   // It was given `lease`, and so neither grants nor revokes one. It follows from the command and is not in digests.
   bool borrows_lease = false;
-  // Like a bare call of clientv3's Campaign, it never looks at its session. This follows from the command too.
+  // Like a bare call of clientv3's Lock or Campaign, it never looks at its session. This follows from the command too.
   bool ignores_expiry = false;
 
   ORRERY_FIELDS(kind, phase, name, value, command, ttl, lease, key, revision, awaited, renew_at,
@@ -182,27 +182,33 @@ struct ProgramLine {
 };
 
 struct Program {
-  std::string line;
+  // -- What was asked
+  std::string line;  // the command as it was typed
   std::string name;
-  std::uint32_t via = 0;  // the member to call; 0 = round robin
+  std::uint32_t via = 0;                 // the member to call; 0 = round robin
+  std::vector<std::uint32_t> endpoints;  // those that it may use; empty = all
   Login login;
-  std::string token;
-  Work work;
+  PrintStyle style;
+
+  // -- Its process
+  std::uint64_t process = 0;
+  std::string token;  // from the last login of any of its calls
   bool paused = false;
+  Sequence<PendingInput> inbox;  // what has arrived during the pause
+  bool stopping = false;         // it was canceled and is cleaning up
   bool over = false;
-  bool stopping = false;                 // it was canceled and is cleaning up
-  int status = 0;                        // etcdctl's exit status, valid once `over` is set
+  int status = 0;               // its exit status, once it is over
+  Sequence<ProgramLine> lines;  // what it has printed
+
+  // -- Its work, and what that waits for
+  Work work;
   std::uint64_t asked = 0;               // the call whose response it awaits; 0 = none
   std::optional<rpc::Request> question;  // that call's request, kept for a retry
   std::optional<Nanos> retry_at;         // when to retry the request or start the next operation
-  Sequence<PendingInput> inbox;
-  Sequence<ProgramLine> lines;
-  PrintStyle style;                      // it follows from `line`
-  std::vector<std::uint32_t> endpoints;  // those that it may use; empty = all
-  std::uint64_t process = 0;
+  bool has_lost_session = false;         // etcdctl does not notice that while it waits for a lock
+  std::string wait_error;                // why it gave up waiting for a lock, if it did
+
   std::optional<Nanos> session_ends;  // only for the simple client
-  bool has_lost_session = false;      // etcdctl does not notice that while it waits for a lock
-  std::string wait_error;             // why it gave up waiting for a lock, if it did
   bool hashes_all = false;            // not state: see digests_omit_client_progress()
 
   // Whether it has made its client with a DialTimeout, as etcdctl does.

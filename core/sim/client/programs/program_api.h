@@ -4,15 +4,15 @@
 // A program stands for the code above clientv3. One that is typed as etcdctl does what etcdctl does: it sets no
 // deadlines, and exits at the first error that clientv3 passes on. The others are more careful. They give each request
 // a deadline, and repeat it after a transient error if they know that to be safe.
-//   in: program_api.cc, programs.cc
+//
+// The events come back through programs.h, to the functions in handlers.h.
 #pragma once
 
 #include <cstdint>
 #include <string>
-#include <string_view>
-#include <utility>
 
 #include "sim/client/context.h"
+#include "sim/client/streams/keep_alive.h"
 
 namespace orrery::client {
 
@@ -25,7 +25,10 @@ class ProgramApi {
   Program& program() { return context_.program(no_); }
   server::Effects& step() { return context_.effects; }
   Nanos now() const { return context_.now(); }
+  bool has_correction(Correction correction) const { return context_.has_correction(correction); }
+  bool release_does(Change change) const { return context_.release_does(change); }
 
+  // -- What it asks of clientv3
   // Sends the program's next request, and keeps it for a retry. The response to any earlier one no longer counts.
   void ask(rpc::Request request);
   std::uint64_t watch(rpc::WatchCreateRequest request);
@@ -33,6 +36,10 @@ class ProgramApi {
   // Renews the lease in the background. `grant` is the call that has just granted it, or null.
   void keep_alive(LeaseId lease, const Call* grant = nullptr);
   void stop_keep_alive();
+  // What its keep-alive stream knows of it.
+  LeaseHolder as_lease_holder();
+
+  // -- What it asks of its machine
   // Wakes the program at `due`, unless something else wakes it earlier.
   void sleep_until(Nanos due) { program().retry_at = due; }
   void say(std::string line);
@@ -42,6 +49,8 @@ class ProgramApi {
   // Ends the program with etcdctl's error output and exit status.
   void fail_with(const std::string& message);
   void end(int status);
+
+  // -- What it can look up, and what only the chaos monkey does
   const Call& call(std::uint64_t number) const { return *context_.client.calls.find(number); }
   void restart_member(std::uint32_t no) { context_.client.pending_work.restarts.push_back(no); }
   std::uint32_t members() const { return context_.client.members; }
@@ -52,69 +61,7 @@ class ProgramApi {
   std::uint64_t no_;
 };
 
-// ---- What the client tells its programs
-
-// Passes on a call's response or a watch's. A notice without either means that the program's timer has fired.
-void notify_program(ClientContext& context, std::uint64_t number, const PendingInput& notice);
-// Sets the program's timer to the earliest time that it or its keep-alive stream waits for. 0 is no program.
-void schedule_program(ClientContext& context, std::uint64_t number);
-// A watch has lost its stream. Returns true if its program does not let it resume, and has started a new one.
-bool starts_over(ClientContext& context, std::uint64_t watch);
-void stop_program(ClientContext& context, std::string_view name);
-void kill_program(ClientContext& context, std::string_view name);
-void pause_program(ClientContext& context, std::string_view name, bool paused);
-
-// These pass an event to the handler below for the program's kind of work.
-void dispatch_response(ProgramApi& api, const PendingInput& notice);
-void dispatch_watch_response(ProgramApi& api, const PendingInput& notice);
-void dispatch_session_end(ProgramApi& api);
 // Whether the program does what etcdctl does about deadlines and errors.
 bool follows_etcdctl(const Program& program);
-// Whether a later attempt may succeed where this one has failed.
-bool is_transient(const Error& error);
-// Whether a careful program repeats its request after a transient error.
-bool asks_again(const Work& work);
-
-// ---- clientv3's part of Library (library.h)
-
-std::uint64_t start_program_process(ClientContext& context, std::uint64_t number);
-std::uint32_t next_endpoint(ClientContext& context, const Program& program);
-std::uint64_t open_program_call(ProgramApi& api, rpc::Request request);
-void keep_program_lease(ProgramApi& api, LeaseId lease, const Call* grant);
-void release_program_lease(ProgramApi& api);
-void on_input(ProgramApi& api, const PendingInput& notice);
-void set_program_timer(ClientContext& context, std::uint64_t number);
-
-// ---- The handlers of each kind of program. Each returns at once, after starting calls, watches or sleeps.
-
-void start(ProgramApi& api, LockHold& work);
-void start(ProgramApi& api, Observe& work);
-void start(ProgramApi& api, KeepAlive& work);
-void start(ProgramApi& api, Transfer& work);
-void start(ProgramApi& api, ListWatch& work);
-void start(ProgramApi& api, Monkey& work);
-// Handles the response to a request from ask().
-void answered(ProgramApi& api, LockHold& work, const PendingInput& notice);
-void answered(ProgramApi& api, Observe& work, const PendingInput& notice);
-void answered(ProgramApi& api, Transfer& work, const PendingInput& notice);
-void answered(ProgramApi& api, ListWatch& work, const PendingInput& notice);
-void answered(ProgramApi& api, Monkey& work, const PendingInput& notice);
-void on_notification(ProgramApi& api, LockHold& work, const PendingInput& notice);
-void on_notification(ProgramApi& api, Observe& work, const PendingInput& notice);
-void on_notification(ProgramApi& api, ListWatch& work, const PendingInput& notice);
-// Reports whether the program forgets its revision when its connection breaks, and so starts a new watch.
-bool forgets_its_place(const ListWatch& work, std::uint64_t watch);
-void watch_lost(ProgramApi& api, ListWatch& work);
-// Called when the time given to sleep_until() is reached.
-void woken(ProgramApi& api, Monkey& work);
-// Called for each renewal that succeeds.
-void renewed(ProgramApi& api, KeepAlive& work, const rpc::Response& response);
-// Called when the client has given up the lease.
-void session_ended(ProgramApi& api, LockHold& work);
-void session_ended(ProgramApi& api, KeepAlive& work);
-// Called when the program is canceled, so that it cleans up and exits.
-void stop(ProgramApi& api, LockHold& work);
-void stop(ProgramApi& api, Observe& work);
-void stop(ProgramApi& api, ListWatch& work);
 
 }  // namespace orrery::client

@@ -1,14 +1,14 @@
-// Starts, notifies, pauses and stops a client's programs.
-// from: etcd clientv3/concurrency; etcdctl/ctlv3/command (lock_command.go, elect_command.go)
+// What a program does with each input, then how inputs get to it, and last how it is paused and ended.
+#include "sim/client/programs/programs.h"
+
 #include <algorithm>
 #include <utility>
 
 #include "base/overloaded.h"
-#include "sim/client/client.h"
-#include "sim/client/connections/connection.h"
 #include "sim/client/connections/retry.h"
-#include "sim/client/connections/unary_call.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/open_calls.h"
+#include "sim/client/programs/handlers.h"
+#include "sim/client/simple/simple_client.h"
 #include "sim/client/streams/keep_alive.h"
 #include "sim/client/streams/watch_stream.h"
 
@@ -23,6 +23,41 @@ std::uint64_t program_named(const ClientState& client, std::string_view name) {
   return 0;
 }
 
+std::uint64_t start_program_process(ClientContext& context, std::uint64_t number) {
+  Program& program = context.program(number);
+  program.hashes_all = context.hashes_all();
+  ClientConn conn = conn_for(context, program.via, program.endpoints);
+  conn.takes_turns = true;
+  // These programs lose their lease if they stay with a silent member, so they ping it and move on to another.
+  if (holds_alternative<LockHold>(program.work) || holds_alternative<KeepAlive>(program.work))
+    conn.avoids_silent_members = conn.pings = true;
+  if (program.style.as_etcdctl) conn.pings = true;
+  return start_process(context, std::move(conn), number);
+}
+
+// ---- Its keep-alive stream
+
+void take_lease_news(ProgramApi& api, const LeaseNews& news) {
+  if (news.dropped_call != 0) notify_of_call(api.context(), news.dropped_call);
+  if (news.is_given_up) dispatch_session_end(api);
+}
+
+void on_renewal(ProgramApi& api, const PendingInput& input) {
+  Program& program = api.program();
+  auto* renewer = get_if<KeepAlive>(&program.work);
+  const std::optional<Error>& error = input.answer.error;
+  // clientv3 hides a lasting error, such as a denied permission, until the lease's TTL has passed. A keep-alive that
+  // does not stand for etcdctl reports it at once.
+  if (renewer != nullptr && !program.style.as_etcdctl && error && !is_transient(*error))
+    return api.fail_with(error->detail);
+  const LeaseNews news =
+      on_keep_alive_response(api.context(), api.as_lease_holder(), api.call(input.call));
+  take_lease_news(api, news);
+  if (news.is_renewed && renewer != nullptr) renewed(api, *renewer, input.answer.response);
+}
+
+// ---- Its own calls
+
 // A failed Resign makes clientv3 forget its key, so repeating it would send nothing (etcd #22123).
 bool is_resigning(const Work& work) {
   const auto* hold = get_if<LockHold>(&work);
@@ -30,121 +65,143 @@ bool is_resigning(const Work& work) {
          hold->phase == LockHold::Phase::Resign;
 }
 
-void on_renewal(ProgramApi& api, const PendingInput& notice) {
-  Program& program = api.program();
-  auto* renewer = get_if<KeepAlive>(&program.work);
-  const std::optional<Error>& error = notice.answer.error;
-  // clientv3 hides a lasting error, such as a denied permission, until the lease's TTL has passed. A keep-alive that
-  // does not stand for etcdctl reports it at once.
-  if (renewer != nullptr && !program.style.as_etcdctl && error && !is_transient(*error))
-    return api.fail_with(error->detail);
-  const LeaseEvent event = on_keep_alive_response(api.context(), program.process, notice.call);
-  if (event == LeaseEvent::GivenUp) return dispatch_session_end(api);
-  if (event == LeaseEvent::Renewed && renewer != nullptr)
-    renewed(api, *renewer, notice.answer.response);
+// Early releases give up on a lease grant that no leader has taken with a bare Go error, which clientv3 does not retry.
+bool has_ended_unproposed(const Call& call, const Error& error) {
+  const auto* grant = get_if<rpc::LeaseGrantRequest>(get_if<rpc::LeaseRequest>(&call.request));
+  return grant != nullptr && error.code == Errc::Unmapped && error.detail == kContextDeadline;
 }
 
-void on_response(ProgramApi& api, const PendingInput& notice) {
-  constexpr int kBadConnection = 2;
+bool repeats_request(const Program& program, const Error& error) {
+  return is_transient(error) && !follows_etcdctl(program) && asks_again(program.work) &&
+         !is_resigning(program.work);
+}
+
+void repeat_later(ProgramApi& api, const Call& call, const Error& error) {
   constexpr Nanos kProgramPause = millis(100);
+  api.context().record({.kind = ClientDecision::Kind::Waits,
+                        .about = call.about,
+                        .reason = failure_of(call, error),
+                        .wait = kProgramPause});
+  api.sleep_until(api.now() + kProgramPause.value());
+}
+
+void on_response(ProgramApi& api, const PendingInput& input) {
+  constexpr int kBadConnection = 2;  // etcdctl's exit status if it cannot make its client
   Program& program = api.program();
-  const Call& call = api.call(notice.call);
-  const std::optional<Error>& error = notice.answer.error;
+  const Call& call = api.call(input.call);
+  const std::optional<Error>& error = input.answer.error;
   if (call.auth.is_first && call.auth.has_failed) {
     api.complain("Error: " + error->detail);
     return api.end(kBadConnection);
   }
-  if (call.is_keep_alive) return on_renewal(api, notice);
-  if (notice.call != program.asked) return;
+  if (call.is_keep_alive) return on_renewal(api, input);
+  if (input.call != program.asked) return;  // it has asked something else since
   if (error && has_ended_unproposed(call, *error))
     return api.fail_with("rpc error: code = Unknown desc = context deadline exceeded");
-
-  const bool may_repeat =
-      !follows_etcdctl(program) && asks_again(program.work) && !is_resigning(program.work);
-  if (error && is_transient(*error) && may_repeat) {
-    api.context().decide({.kind = ClientDecision::Kind::Waits,
-                          .about = {.call = notice.call, .program = api.number()},
-                          .reason = failure_of(call, *error),
-                          .wait = kProgramPause});
-    return api.sleep_until(api.now() + kProgramPause.value());
-  }
+  if (error && repeats_request(program, *error)) return repeat_later(api, call, *error);
   program.question.reset();
-  dispatch_response(api, notice);
+  dispatch_response(api, input);
 }
 
+// ---- Its timer
+
 void on_timer(ProgramApi& api) {
+  take_lease_news(api, on_keep_alive_timer(api.context(), api.as_lease_holder()));
   Program& program = api.program();
-  if (on_keep_alive_timer(api.context(), program.process) == LeaseEvent::GivenUp)
-    dispatch_session_end(api);
   if (!program.retry_at || *program.retry_at > api.now()) return;
   program.retry_at.reset();
   if (program.question) return api.ask(*program.question);
   if (auto* monkey = get_if<Monkey>(&program.work)) woken(api, *monkey);
 }
 
+// ---- Any input
+
+void on_input(ProgramApi& api, const PendingInput& input) {
+  if (api.context().is_simple()) return simple::on_input(api, input);
+  if (input.call != 0) return on_response(api, input);
+  if (input.watch != 0) return dispatch_watch_response(api, input);
+  on_timer(api);
+}
+
+void notify_program(ClientContext& context, std::uint64_t number, const PendingInput& input) {
+  Program& program = context.program(number);
+  if (program.over) return;
+  // The call may have logged in, and the next one needs the token.
+  if (input.call != 0) program.token = context.client.calls.find(input.call)->auth.token;
+  if (program.paused) return program.inbox.push_back(input);
+  ProgramApi api(context, number);
+  on_input(api, input);
+  schedule_program(context, number);
+}
+
 }  // namespace
 
-// ---- Running
-
-void Client::begin(ClientContext& context, const BeginProgram& command) {
+void begin_program(ClientContext& context, const BeginProgram& command) {
   const std::uint64_t number = context.client.programs.size() + 1;
   Program program;
   program.line = command.line;
   program.name = command.name;
   program.via = command.via;
+  if (context.has_correction(Correction::StreamsKnowTheirEndpoints))
+    program.endpoints = command.endpoints;
   program.login = command.login;
+  program.style = command.style;
   program.token = kept_token(context, command.login);
   program.work = command.work;
-  program.style = command.style;
-  if (!server::clients_ignore_silence(context.settings().model()))
-    program.endpoints = command.endpoints;
   context.client.programs.put(number, std::move(program));
   ProgramApi api(context, number);
-  api.program().process = context.library.start_process(context, number);
+  if (!context.is_simple()) api.program().process = start_program_process(context, number);
   visit([&](auto& work) { start(api, work); }, api.program().work);
   schedule_program(context, number);
 }
 
-std::uint64_t start_program_process(ClientContext& context, std::uint64_t number) {
-  Program& program = context.program(number);
-  program.hashes_all = context.hashes_all();
-  Process process = process_for(context, program.via, program.endpoints);
-  process.program = number;
-  // These programs lose their lease if they stay with a silent member, so they ping it and move on to another.
-  if (holds_alternative<LockHold>(program.work) || holds_alternative<KeepAlive>(program.work))
-    process.avoids_silent_members = process.pings = true;
-  if (program.style.as_etcdctl) process.pings = true;
-  return start_process(context, std::move(process));
+// ---- Its inputs
+
+void on_program_result(ClientContext& context, std::uint64_t call, CallResult result) {
+  if (is_failed_login(context.call(call), result)) record_failed_login(context.call(call));
+  end_call(context, call, std::move(result.answer));
+  notify_of_call(context, call);
 }
 
-void on_input(ProgramApi& api, const PendingInput& notice) {
-  if (notice.call != 0) return on_response(api, notice);
-  if (notice.watch != 0) return dispatch_watch_response(api, notice);
-  on_timer(api);
+void notify_of_call(ClientContext& context, std::uint64_t call) {
+  const Call& ended = *context.client.calls.find(call);
+  if (ended.program == 0) return;
+  notify_program(context, ended.program, {.call = call, .answer = *ended.answer, .response = {}});
 }
 
-void notify_program(ClientContext& context, std::uint64_t number, const PendingInput& notice) {
-  Program& program = context.program(number);
-  if (program.over) return;
-  if (notice.call != 0) program.token = context.client.calls.find(notice.call)->auth.token;
-  if (program.paused) return program.inbox.push_back(notice);
-  ProgramApi api(context, number);
-  context.library.on_input(api, notice);
-  schedule_program(context, number);
+void notify_of_watch(ClientContext& context, std::uint64_t watch,
+                     const rpc::WatchResponse& response) {
+  const std::uint64_t program = context.client.watches.find(watch)->program;
+  if (program == 0) return;
+  notify_program(context, program, {.watch = watch, .answer = {}, .response = response});
 }
 
-void schedule_program(ClientContext& context, std::uint64_t number) {
-  if (number != 0) context.library.schedule_program(context, number);
+void wake_program(ClientContext& context, std::uint64_t program) {
+  notify_program(context, program, PendingInput{});
 }
 
-void set_program_timer(ClientContext& context, std::uint64_t number) {
-  const Program& program = *context.client.programs.find(number);
+void schedule_program(ClientContext& context, std::uint64_t program) {
+  if (context.is_simple()) return simple::schedule_program(context, program);
+  const Program& own = *context.client.programs.find(program);
   std::optional<Nanos> due;
-  if (!program.over && !program.paused) {
-    due = keep_alive_due(context.process(program.process));
-    if (program.retry_at) due = std::min(due.value_or(*program.retry_at), *program.retry_at);
+  if (!own.over && !own.paused) {
+    due = keep_alive_due(context.process(own.process));
+    if (own.retry_at) due = std::min(due.value_or(*own.retry_at), *own.retry_at);
   }
-  context.set_timer({TimerId::Kind::Program, number}, due);
+  context.set_timer({TimerId::Kind::Program, program}, due);
+}
+
+// ---- Its connections
+
+void program_connection_lost(ClientContext& context, std::uint64_t program,
+                             const Setback& setback) {
+  ProgramApi api(context, program);
+  take_lease_news(api, keep_alive_connection_lost(context, api.as_lease_holder(), setback));
+}
+
+void program_endpoints_changed(ClientContext& context, std::uint64_t program) {
+  keep_alive_endpoints_changed(context, ProgramApi(context, program).as_lease_holder());
+  schedule_program(context, program);
 }
 
 bool starts_over(ClientContext& context, std::uint64_t watch) {
@@ -167,10 +224,10 @@ void pause_program(ClientContext& context, std::string_view name, bool paused) {
   Program& program = context.program(number);
   program.paused = paused;
   if (paused) return schedule_program(context, number);
-  context.library.program_resumed(context, program);
-  for (const PendingInput& notice : std::exchange(program.inbox, {}))
-    notify_program(context, number, notice);
-  notify_program(context, number, PendingInput{});
+  if (context.is_simple()) simple::spare_session(context, program);
+  for (const PendingInput& input : std::exchange(program.inbox, {}))
+    notify_program(context, number, input);
+  wake_program(context, number);
 }
 
 void stop_program(ClientContext& context, std::string_view name) {
@@ -207,20 +264,20 @@ void kill_program(ClientContext& context, std::string_view name) {
   for (const auto& [no, is_open] : client.open_calls) {
     if (client.calls.find(no)->program == number) own_calls.push_back(no);
   }
-  for (const std::uint64_t no : own_calls) abandon(context, no);
+  for (const std::uint64_t no : own_calls) abandon_call(context, no);
 }
 
 // ---- The kinds of work
 
-void dispatch_response(ProgramApi& api, const PendingInput& notice) {
-  visit(Overloaded{[](KeepAlive&) {}, [&](auto& work) { answered(api, work, notice); }},
+void dispatch_response(ProgramApi& api, const PendingInput& input) {
+  visit(Overloaded{[](KeepAlive&) {}, [&](auto& work) { answered(api, work, input); }},
         api.program().work);
 }
 
-void dispatch_watch_response(ProgramApi& api, const PendingInput& notice) {
-  visit(Overloaded{[&](LockHold& work) { on_notification(api, work, notice); },
-                   [&](Observe& work) { on_notification(api, work, notice); },
-                   [&](ListWatch& work) { on_notification(api, work, notice); }, [](auto&) {}},
+void dispatch_watch_response(ProgramApi& api, const PendingInput& input) {
+  visit(Overloaded{[&](LockHold& work) { on_notification(api, work, input); },
+                   [&](Observe& work) { on_notification(api, work, input); },
+                   [&](ListWatch& work) { on_notification(api, work, input); }, [](auto&) {}},
         api.program().work);
 }
 
@@ -228,12 +285,6 @@ void dispatch_session_end(ProgramApi& api) {
   visit(Overloaded{[&](LockHold& work) { session_ended(api, work); },
                    [&](KeepAlive& work) { session_ended(api, work); }, [](auto&) {}},
         api.program().work);
-}
-
-// A candidate that ignores its session's expiry models a direct call of clientv3's Campaign, and not `etcdctl elect`.
-bool follows_etcdctl(const Program& program) {
-  const auto* hold = get_if<LockHold>(&program.work);
-  return program.style.as_etcdctl && (hold == nullptr || !hold->ignores_expiry);
 }
 
 bool is_transient(const Error& error) {

@@ -3,13 +3,13 @@
 #include <utility>
 
 #include "base/containers/counting.h"
-#include "base/switches/changes.h"
 #include "sim/client/connections/retry.h"
-#include "sim/client/connections/unary_call.h"
 #include "sim/client/etcdctl/command.h"
 #include "sim/client/etcdctl/compound_calls.h"
+#include "sim/client/open_calls.h"
+#include "sim/client/programs/programs.h"
 #include "sim/client/simple/simple_client.h"
-#include "sim/client/streams/watch_responses.h"
+#include "sim/client/streams/flow_control.h"
 #include "sim/client/streams/watch_stream.h"
 #include "sim/client/v2_watch.h"
 
@@ -20,6 +20,25 @@ using server::CallAnswer;
 
 constexpr Nanos kNever{std::int64_t{1} << 62};  // a deadline that does not come
 constexpr Nanos kBackoff = millis(25);
+
+void finish(ClientContext& context, std::uint64_t number, CallAnswer answer) {
+  end_call(context, number, std::move(answer));
+  notify_of_call(context, number);
+}
+
+// Ends the command, or sends the request that it has prepared.
+void go_on(ClientContext& context, std::uint64_t number, CommandOutcome outcome) {
+  if (outcome) return finish(context, number, std::move(*outcome));
+  Call& call = context.call(number);
+  call.options = options_for(call, context.settings());
+  // A redial that is still due was meant for the last endpoint.
+  if (call.plan.has_chosen_timeout) context.set_timer({TimerId::Kind::Call, number}, std::nullopt);
+  simple::send_call(context, number);
+}
+
+void record_endpoint_result(ClientContext& context, std::uint64_t number, CallAnswer answer) {
+  go_on(context, number, take_endpoint_result(context, context.call(number), std::move(answer)));
+}
 
 bool has_running_endpoint(const server::EndpointStates& states,
                           const std::vector<std::uint32_t>& endpoints) {
@@ -78,14 +97,14 @@ bool passes_learner(const ClientContext& context, const Call& call) {
       may_repeat(context, call.auxiliary.empty() ? call.request : call.auxiliary.front());
   if (retries_too_much(context))
     return call.style.version != EtcdctlVersion::V3_4 || call.auth.is_pending || repeats;
-  if (context.release_does(switches::Change::ClientPassesLearners)) return true;
-  return call.auth.is_pending ? !context.release_does(switches::Change::ClientLogsInOnce) : repeats;
+  if (context.release_does(Change::ClientPassesLearners)) return true;
+  return call.auth.is_pending ? !context.release_does(Change::ClientLogsInOnce) : repeats;
 }
 
 // A login is a write, so it is not repeated after a broken connection. Watches and programs begin again by themselves.
 bool gives_up_login(const ClientContext& context, const Call& call) {
   return call.auth.is_pending && call.program == 0 && call.login_for_watch == 0 &&
-         !retries_too_much(context) && context.release_does(switches::Change::ClientLogsInOnce);
+         !retries_too_much(context) && context.release_does(Change::ClientLogsInOnce);
 }
 
 bool retries_unavailable(const ClientContext& context, const Call& call, const Error& error) {
@@ -109,7 +128,7 @@ bool logs_in_again(const Call& login, const Watch& watch, const Error& error) {
 
 void login_refused(ClientContext& context, std::uint64_t number, CallAnswer answer) {
   Call& call = context.call(number);
-  if (call.is_at_own_endpoint() && call.plan.logins == CallPlan::Logins::EachOrReport)
+  if (survives_failed_login(call))
     return record_endpoint_result(context, number, std::move(answer));
   call.auth.is_pending = false;
   if (call.login_for_watch != 0 &&
@@ -131,9 +150,11 @@ void logged_in(ClientContext& context, std::uint64_t number, const CallAnswer& a
     return login_refused(context, number, answer);
   Call& call = context.call(number);
   take_token(context, call, answer);
-  return_to_own_endpoint(call);
+  // The login may have used another endpoint than the one whose turn it is.
+  if (call.is_at_own_endpoint() && call.auxiliary.empty())
+    call.via = call.endpoints[call.parts.size()];
   if (call.plan.timeout != Nanos(0) && !deadline_covers_login(call))
-    restart_deadline(context, number);
+    restart_deadline(context, call);
   if (call.login_for_watch == 0) return simple::send_call(context, number);
   if (context.watch(call.login_for_watch).state == Watch::State::Leaving) {
     context.watch(call.login_for_watch).state = Watch::State::Canceled;
@@ -248,8 +269,15 @@ void time_out_part(ClientContext& context, std::uint64_t number, server::CallAns
 
 }  // namespace
 
+void begin_command(ClientContext& context, Call call) {
+  simple::open_call(context, std::move(call));
+}
+
 std::uint64_t open_call(ClientContext& context, Call call) {
   const std::uint64_t number = context.client.next_call++;
+  call.about = {.call = number, .watch = call.login_for_watch, .program = call.program};
+  call.options = options_for(call, context.settings());
+  call.phase = UnaryCall::Phase::AwaitAnswer;
   call.invoked = context.now();
   // etcdctl lists the members over a connection of its own, for which it logs in only if it must.
   const bool logs_in_later =
@@ -275,7 +303,7 @@ void send_call(ClientContext& context, std::uint64_t number) {
     return context.set_timer({TimerId::Kind::Call, number}, context.now() + kRedial.value());
   const bool is_new_process = call.program == 0 && !call.login.keeps_token;
   call.is_connecting = is_new_process && context.effects.endpoints().silent.has(call.via);
-  server::CallRequest request = request_message(call, number);
+  server::CallRequest request = message_of(call, call.pending_request());
   if (call.plan.has_chosen_timeout) request.timeout = Nanos(call.deadline - context.now());
   context.send(call.via, std::move(request));
 }
@@ -289,7 +317,7 @@ void on_call_answer(ClientContext& context, std::uint32_t from, const CallAnswer
   Call& call = context.call(answer.call);
   if (call.auth.is_pending) return logged_in(context, answer.call, answer);
   if (!answer.error || !wants_new_token(call, *answer.error))
-    return take_response(context, answer.call, answer);
+    return go_on(context, answer.call, take_response(context, call, answer));
   if (!call.auth.token.empty()) call.auth.rejections.push_back(*answer.error);
   call.auth.is_pending = true;
   simple::send_call(context, answer.call);
@@ -323,7 +351,7 @@ void wake(ClientContext& context, TimerId timer) {
       if (context.client.watches.find(timer.no)->awaits_ping)
         return close_silent_connection(context, timer.no);
       return simple::open_watch(context, timer.no);
-    case TimerId::Kind::Program: return notify_program(context, timer.no, PendingInput{});
+    case TimerId::Kind::Program: return wake_program(context, timer.no);
     case TimerId::Kind::Ping: return;
   }
 }

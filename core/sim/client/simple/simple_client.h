@@ -5,7 +5,8 @@
 // Nothing here may change. The grades of students' programs depend on when it retries, and the saved runs of server
 // models 1 to 9 replay with it, which is why it also has watches and leases.
 //
-// It shares clientv3's state. library.h says what each function is for.
+// It shares clientv3's state, its commands and its programs. Each function here takes the place of the one that calls
+// it under `if (context.is_simple())`.
 //   in: simple_calls.cc, simple_watches.cc, simple_programs.cc
 #pragma once
 
@@ -14,7 +15,10 @@
 #include <vector>
 
 #include "sim/client/context.h"
-#include "sim/client/programs/program_api.h"
+
+namespace orrery::client {
+class ProgramApi;
+}  // namespace orrery::client
 
 namespace orrery::client::simple {
 
@@ -22,6 +26,7 @@ namespace orrery::client::simple {
 inline constexpr Nanos kRedial = millis(500);
 
 // -- calls
+void begin_command(ClientContext& context, Call call);
 std::uint64_t open_call(ClientContext& context, Call call);
 void send_call(ClientContext& context, std::uint64_t number);
 void on_call_answer(ClientContext& context, std::uint32_t from, const server::CallAnswer& answer);
@@ -44,16 +49,15 @@ void open_watch(ClientContext& context, std::uint64_t number);
 void move_watch(ClientContext& context, std::uint64_t number);
 bool stop_waiting(ClientContext& context, std::uint64_t number);
 void watches_lost(ClientContext& context, std::uint32_t from);
-void refused_by_learner(ClientContext& context, std::uint32_t from, std::uint64_t stream);
+void resume_stream(ClientContext& context, std::uint64_t stream);
 void close_silent_connection(ClientContext& context, std::uint64_t number);
 bool follows_endpoints(const ClientState& client);
 void endpoints_changed(ClientContext& context);
 
 // -- programs
-std::uint64_t start_no_process(ClientContext& context, std::uint64_t number);
 std::uint32_t next_endpoint(ClientContext& context, const Program& own);
 std::uint64_t ask(ProgramApi& api, rpc::Request request);
-void keep_alive(ProgramApi& api, LeaseId lease, const Call* grant);
+void keep_alive(ProgramApi& api, const Call* grant);
 void stop_keep_alive(ProgramApi& api);
 void on_input(ProgramApi& api, const PendingInput& notice);
 void schedule_program(ClientContext& context, std::uint64_t number);

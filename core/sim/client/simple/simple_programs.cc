@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/client/programs/handlers.h"
+#include "sim/client/programs/programs.h"
 #include "sim/client/simple/simple_client.h"
 
 namespace orrery::client::simple {
@@ -129,10 +131,6 @@ std::uint32_t next_useful_endpoint(ClientContext& context, const Program& own, b
 
 }  // namespace
 
-std::uint64_t start_no_process(ClientContext& /*context*/, std::uint64_t /*number*/) {
-  return 0;
-}
-
 std::uint32_t next_endpoint(ClientContext& context, const Program& own) {
   return next_useful_endpoint(context, own, /*needs_leader=*/false);
 }
@@ -157,7 +155,7 @@ std::uint64_t ask(ProgramApi& api, rpc::Request request) {
   return simple::open_call(api.context(), std::move(call));
 }
 
-void keep_alive(ProgramApi& api, LeaseId /*lease*/, const Call* grant) {
+void keep_alive(ProgramApi& api, const Call* grant) {
   Program& program = api.program();
   if (const auto* renewer = get_if<KeepAlive>(&program.work)) {
     if (program.style.as_etcdctl) extend_session(api, program.login.name.empty() ? 3 : 6);

@@ -1,6 +1,7 @@
 // The simple client's way of opening and resuming watches.
 #include <utility>
 
+#include "sim/client/programs/programs.h"
 #include "sim/client/simple/simple_client.h"
 #include "sim/client/streams/watch_stream.h"
 
@@ -42,14 +43,6 @@ void resume_all(ClientContext& context, const std::vector<std::uint64_t>& lost) 
       context.set_timer({TimerId::Kind::Watch, number}, std::nullopt);
     if (move_to_new_stream(context, number, streams)) try_elsewhere(context, number);
   }
-}
-
-void resume_stream(ClientContext& context, std::uint64_t stream) {
-  std::vector<std::uint64_t> lost = watches_on(context.client, stream);
-  std::erase_if(lost, [&](std::uint64_t one) {
-    return context.client.watches.find(one)->state == Watch::State::Canceled;
-  });
-  resume_all(context, lost);
 }
 
 }  // namespace
@@ -99,8 +92,12 @@ void watches_lost(ClientContext& context, std::uint32_t from) {
   resume_all(context, lost);
 }
 
-void refused_by_learner(ClientContext& context, std::uint32_t /*from*/, std::uint64_t stream) {
-  resume_stream(context, stream);
+void resume_stream(ClientContext& context, std::uint64_t stream) {
+  std::vector<std::uint64_t> lost = watches_on(context.client, stream);
+  std::erase_if(lost, [&](std::uint64_t one) {
+    return context.client.watches.find(one)->state == Watch::State::Canceled;
+  });
+  resume_all(context, lost);
 }
 
 void close_silent_connection(ClientContext& context, std::uint64_t number) {

@@ -1,11 +1,9 @@
-// Implements HTTP/2 flow control for a simulated client: it counts the bytes received on each stream and returns
-// credit.
-// from: grpc-go internal/transport flowcontrol.go (inFlow, trInFlow): credit once a quarter of the window is read
+#include "sim/client/streams/flow_control.h"
+
 #include <utility>
 
+#include "proto/codec.h"
 #include "server/watches/http2.h"
-#include "sim/client/client.h"
-#include "sim/client/streams/watch_responses.h"
 #include "sim/client/streams/watch_stream.h"
 
 namespace orrery::client {
@@ -16,6 +14,24 @@ namespace {
 constexpr std::uint64_t kUpdateBytes = 13;
 
 }  // namespace
+
+void describe_window(ClientContext& context, const Watch& watch, server::WatchCall& call) {
+  WatchCost& traffic = context.client.new_traffic;
+  WatchConnection& connection = context.client.watch_connections.at_or_new(watch.via);
+  if (!connection.open) {
+    connection.open = true;
+    connection.window = watch.window;
+    connection.frame = watch.frame;
+    ++traffic.connections;
+    ++traffic.opened;
+  }
+  call.window = connection.window;
+  call.frame = connection.frame;
+  call.small_buffers = watch.small_buffers;
+  ++traffic.requests;
+  traffic.bytes_sent +=
+      server::kFrameHead + server::kMessageHead + rpc::encode(call.request).size();
+}
 
 void take_bytes(ClientContext& context, Watch& watch, std::uint64_t bytes) {
   context.client.new_traffic.bytes_received += server::kFrameHead + bytes;
@@ -47,7 +63,7 @@ void give_credit(ClientContext& context, const Watch& watch) {
   context.send(watch.via, update);
 }
 
-void Client::on(ClientContext& context, std::uint32_t from, const server::DataFrame& frame) {
+void on_data_frame(ClientContext& context, std::uint32_t from, const server::DataFrame& frame) {
   for (const std::uint64_t number : watches_on(context.client, frame.stream)) {
     if (context.client.watches.find(number)->via != from) continue;
     return take_bytes(context, context.watch(number), frame.bytes);
@@ -60,6 +76,17 @@ void close_watch_connection(ClientContext& context, std::uint32_t member) {
   connection->open = false;
   connection->taken = 0;
   --context.client.new_traffic.connections;
+}
+
+WatchCost& WatchCost::operator+=(const WatchCost& other) {
+  connections += other.connections;
+  opened += other.opened;
+  requests += other.requests;
+  bytes_sent += other.bytes_sent;
+  bytes_received += other.bytes_received;
+  events += other.events;
+  lost += other.lost;
+  return *this;
 }
 
 }  // namespace orrery::client

@@ -1,10 +1,10 @@
+// The steps of the three loops, and then the events that run them.
 #include "sim/client/streams/keep_alive.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "sim/client/connections/connection.h"
-#include "sim/client/connections/unary_call.h"
+#include "sim/client/open_calls.h"
 
 namespace orrery::client {
 namespace {
@@ -15,98 +15,105 @@ Nanos next_tick(Nanos start, Nanos tick, Nanos moment) {
   return start + ticks * tick.value();
 }
 
-KeepAliveStream& stream_of(ClientContext& context, std::uint64_t process) {
-  return *context.process(process).keep_alive;
+// Null if the holder renews no lease.
+KeepAliveStream* stream_of(ClientContext& context, const LeaseHolder& holder) {
+  std::optional<KeepAliveStream>& stream = context.process(holder.process).keep_alive;
+  return stream ? &*stream : nullptr;
 }
 
-Route keep_alive_route(ClientContext& context, std::uint64_t process) {
-  const Process& own = context.process(process);
-  return {.process = process,
-          .first = own.keep_alive->via,
-          .about = {.program = own.program, .lease = own.keep_alive->lease}};
+Route keep_alive_route(const LeaseHolder& holder, const KeepAliveStream& stream) {
+  return {.first = stream.via, .about = {.program = holder.program, .lease = stream.lease}};
 }
 
 // ---- The sending loop
 
 // Makes the call a part of the stream, and starts it.
-void send_on_stream(ClientContext& context, std::uint64_t process, Call call) {
-  const Program& program = context.program(context.process(process).program);
-  call.line = program.line;
-  call.login = program.login;
-  call.auth.token = program.token;
-  call.style = program.style;
-  call.program = context.process(process).program;
-  call.process = process;
-  call.via = stream_of(context, process).via;
+void send_on_stream(ClientContext& context, const LeaseHolder& holder, KeepAliveStream& stream,
+                    Call call) {
+  call.line = holder.line;
+  call.login = holder.login;
+  call.auth.token = holder.token;
+  call.style = holder.style;
+  call.program = holder.program;
+  call.process = holder.process;
   call.is_keep_alive = true;
-  const std::uint64_t number = open_call(context, std::move(call));
-  KeepAliveStream& stream = stream_of(context, process);
-  stream.call = number;
+  call.via = stream.via;
+  stream.call = open_call(context, std::move(call));
   stream.sends_at.reset();
 }
 
-void send_renewal(ClientContext& context, std::uint64_t process, bool logs_in) {
+// A renewal stays with the stream's member, and has no deadline. If it fails, it is the stream that tries again.
+void send_renewal(ClientContext& context, const LeaseHolder& holder, KeepAliveStream& stream,
+                  bool logs_in) {
   Call call;
-  call.request = rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{stream_of(context, process).lease});
+  call.request = rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{stream.lease});
+  call.options = {.only_at = stream.via, .retries = false};
   call.fixed_via = true;
-  call.plan.waits_forever = true;
   call.auth.is_pending = logs_in;
-  send_on_stream(context, process, std::move(call));
+  send_on_stream(context, holder, stream, std::move(call));
 }
 
 // ---- The receiving loop
 
 // The member drops the pending renewal when it learns that the stream has ended.
-void drop_renewal(ClientContext& context, KeepAliveStream& stream) {
+LeaseNews drop_renewal(ClientContext& context, KeepAliveStream& stream) {
   const std::uint64_t call = std::exchange(stream.call, 0);
-  if (!context.client.open_calls.contains(call)) return;
+  if (!context.client.open_calls.contains(call)) return {};
   if (context.network.of(stream.via) != MemberReach::Refusing)
     context.send(stream.via, server::CallReset{.number = call, .is_watch = false});
-  abandon(context, call);
+  abandon_call(context, call);
+  return {.dropped_call = call};
 }
 
-void stream_ended(ClientContext& context, std::uint64_t process, const Setback& setback) {
-  KeepAliveStream& stream = stream_of(context, process);
-  drop_renewal(context, stream);
-  stream.progress = SendState::BacksOff;
+LeaseNews stream_ended(ClientContext& context, const LeaseHolder& holder, KeepAliveStream& stream,
+                       const Setback& setback) {
+  const LeaseNews news = drop_renewal(context, stream);
+  stream.phase = StreamPhase::BackOff;
   stream.setback = setback;
-  stream.via = endpoint_after(context.process(process), stream.via);
+  stream.via = endpoint_after(context.conn_of(holder.process), stream.via);
   stream.ends_at.reset();
   stream.sends_at = context.now();
   // After a refused dial, the stream was never open, and gRPC just chooses again.
-  if (setback.kind == Setback::Kind::Refused) return;
+  if (setback.kind == Setback::Kind::Refused) return news;
   stream.sends_at = context.now() + kSendTick.value();
-  context.decide({.kind = ClientDecision::Kind::Waits,
-                  .about = keep_alive_route(context, process).about,
+  context.record({.kind = ClientDecision::Kind::Waits,
+                  .about = keep_alive_route(holder, stream).about,
                   .reason = setback,
                   .wait = kSendTick});
+  return news;
 }
 
-void open_stream(ClientContext& context, std::uint64_t process) {
-  KeepAliveStream& stream = stream_of(context, process);
-  const Route route = keep_alive_route(context, process);
+bool lacks_leader(const ClientContext& context, std::uint32_t member) {
+  return context.network.of(member) == MemberReach::Serving &&
+         context.effects.endpoints().leaderless.has(member);
+}
+
+LeaseNews open_stream(ClientContext& context, const LeaseHolder& holder, KeepAliveStream& stream) {
+  ClientConn& conn = context.conn_of(holder.process);
+  const Route route = keep_alive_route(holder, stream);
   const std::optional<Setback> setback = stream.setback;
-  const std::uint32_t member = choose_member(context, route, stream.setback);
+  const std::optional<std::uint32_t> chosen = choose_member(context, conn, route, stream.setback);
   /// Go on only if the client has a connection to open the stream on.
-  if (member == 0) {
-    stream.progress = SendState::AwaitsConnection;
-    stream.sends_at = next_chance(context, route);
-    return;
+  if (!chosen.has_value()) {
+    stream.phase = StreamPhase::AwaitConnection;
+    stream.sends_at = next_chance(context, conn, route);
+    return {};
   }
+  const std::uint32_t member = *chosen;
   stream.via = member;
   /// Go on only if member `member` has a leader, which a keep-alive stream requires.
-  if (context.network.of(member) == MemberReach::Serving &&
-      context.effects.endpoints().leaderless.has(member))
-    return stream_ended(context, process, {Setback::Kind::NoLeader, member});
-  stream.progress = SendState::Sent;
+  if (lacks_leader(context, member))
+    return stream_ended(context, holder, stream, {Setback::Kind::NoLeader, member});
+  stream.phase = StreamPhase::Open;
   stream.opened_at = context.now();
   // Like a watch's, a new stream gets a fresh token.
-  const bool logs_in = setback && !context.program(route.about.program).login.name.empty();
+  const bool logs_in = setback && !holder.login.name.empty();
   if (logs_in) {
-    context.decide(
+    context.record(
         {.kind = ClientDecision::Kind::LoggedInAgain, .about = route.about, .reason = *setback});
   }
-  send_renewal(context, process, logs_in);
+  send_renewal(context, holder, stream, logs_in);
+  return {};
 }
 
 void lease_renewed(const ClientContext& context, KeepAliveStream& stream, std::int64_t ttl) {
@@ -121,54 +128,65 @@ void lease_renewed(const ClientContext& context, KeepAliveStream& stream, std::i
 
 // ---- The deadline loop
 
-void begin_loops(ClientContext& context, std::uint64_t process) {
-  const Program& program = context.program(context.process(process).program);
-  KeepAliveStream& stream = stream_of(context, process);
-  stream.began_at = context.now();
-  stream.gives_up_at = context.now() + first_renewal_timeout(program.has_dial_timeout()).value();
-  open_stream(context, process);
-}
-
 std::uint32_t last_member(const KeepAliveStream& stream) {
   return stream.setback ? stream.setback->member : stream.via;
 }
 
-LeaseEvent give_up(ClientContext& context, std::uint64_t process, const Setback& reason) {
-  context.decide({.kind = ClientDecision::Kind::GaveUpLease,
-                  .about = keep_alive_route(context, process).about,
+LeaseNews give_up(ClientContext& context, const LeaseHolder& holder, const KeepAliveStream& stream,
+                  const Setback& reason) {
+  context.record({.kind = ClientDecision::Kind::GaveUpLease,
+                  .about = keep_alive_route(holder, stream).about,
                   .reason = reason});
-  stop_keep_alive(context, process);
-  return LeaseEvent::GivenUp;
+  LeaseNews news = stop_keep_alive(context, holder);
+  news.is_given_up = true;
+  return news;
+}
+
+// ---- Starting all three
+
+void begin_loops(ClientContext& context, const LeaseHolder& holder, KeepAliveStream& stream) {
+  stream.began_at = context.now();
+  stream.gives_up_at = context.now() + first_renewal_timeout(holder.has_dial_timeout).value();
+  open_stream(context, holder, stream);
+}
+
+// The grant counts as the first renewal, so the stream is open at the member that has answered it.
+void begin_after_grant(const ClientContext& context, KeepAliveStream& stream, const Call& grant) {
+  stream.via = grant.via;
+  stream.phase = StreamPhase::Open;
+  stream.began_at = stream.opened_at = context.now();
+  const auto& response = get<rpc::LeaseResponse>(grant.answer->response);
+  lease_renewed(context, stream, get<rpc::LeaseGrantResponse>(response).ttl);
+}
+
+void log_in_first(ClientContext& context, const LeaseHolder& holder, KeepAliveStream& stream) {
+  stream.phase = StreamPhase::AwaitLogin;
+  Call login = new_login(holder.line, holder.login);
+  login.options = {.timeout = context.settings().calls.client_timeout};
+  login.auth.is_first = holder.has_dial_timeout;
+  send_on_stream(context, holder, stream, std::move(login));
 }
 
 }  // namespace
 
-void start_keep_alive(ClientContext& context, std::uint64_t process, LeaseId lease,
+void start_keep_alive(ClientContext& context, const LeaseHolder& holder, LeaseId lease,
                       const Call* grant) {
-  Process& own = context.process(process);
-  own.keep_alive = KeepAliveStream{.lease = lease};
-  KeepAliveStream& stream = *own.keep_alive;
-  if (grant != nullptr) {
-    stream.via = grant->via;
-    stream.progress = SendState::Sent;
-    stream.began_at = stream.opened_at = context.now();
-    const auto& response = get<rpc::LeaseResponse>(grant->answer->response);
-    return lease_renewed(context, stream, get<rpc::LeaseGrantResponse>(response).ttl);
-  }
-  stream.via = next_turn(context, own);
-  const Program& program = context.program(own.program);
-  if (program.login.name.empty() || !program.token.empty()) return begin_loops(context, process);
-  stream.progress = SendState::LogsIn;
-  Call login = new_login(program.line, program.login);
-  login.auth.is_first = program.has_dial_timeout();
-  send_on_stream(context, process, std::move(login));
+  Process& process = context.process(holder.process);
+  KeepAliveStream& stream = process.keep_alive.emplace(KeepAliveStream{.lease = lease});
+  if (grant != nullptr) return begin_after_grant(context, stream, *grant);
+  stream.via = next_turn(context, process.conn);
+  if (!holder.login.name.empty() && holder.token.empty())
+    return log_in_first(context, holder, stream);
+  begin_loops(context, holder, stream);
 }
 
-void stop_keep_alive(ClientContext& context, std::uint64_t process) {
+LeaseNews stop_keep_alive(ClientContext& context, const LeaseHolder& holder) {
   std::optional<KeepAliveStream> stream =
-      std::exchange(context.process(process).keep_alive, std::nullopt);
-  if (stream) drop_renewal(context, *stream);
+      std::exchange(context.process(holder.process).keep_alive, std::nullopt);
+  return stream ? drop_renewal(context, *stream) : LeaseNews{};
 }
+
+// ---- The events
 
 std::optional<Nanos> keep_alive_due(const Process& process) {
   if (!process.keep_alive) return std::nullopt;
@@ -180,66 +198,61 @@ std::optional<Nanos> keep_alive_due(const Process& process) {
   return first;
 }
 
-LeaseEvent on_keep_alive_timer(ClientContext& context, std::uint64_t process) {
-  if (!context.process(process).keep_alive) return LeaseEvent::None;
-  const KeepAliveStream& stream = stream_of(context, process);
+LeaseNews on_keep_alive_timer(ClientContext& context, const LeaseHolder& holder) {
+  KeepAliveStream* stream = stream_of(context, holder);
+  if (stream == nullptr) return {};
   const auto has_come = [&](const std::optional<Nanos>& due) {
     return due && *due <= context.now();
   };
   /// True if no renewal has been answered for a whole TTL.
-  if (has_come(stream.gives_up_at))
-    return give_up(context, process, {Setback::Kind::NoResponse, last_member(stream)});
-  if (has_come(stream.ends_at)) {
-    stream_ended(context, process, {Setback::Kind::NoLeader, stream.via});
-  } else if (has_come(stream.sends_at) && stream.progress == SendState::Sent) {
-    send_renewal(context, process, /*logs_in=*/false);
-  } else if (has_come(stream.sends_at)) {
-    open_stream(context, process);
-  }
-  return LeaseEvent::None;
+  if (has_come(stream->gives_up_at))
+    return give_up(context, holder, *stream, {Setback::Kind::NoResponse, last_member(*stream)});
+  if (has_come(stream->ends_at))
+    return stream_ended(context, holder, *stream, {Setback::Kind::NoLeader, stream->via});
+  if (!has_come(stream->sends_at)) return {};
+  if (stream->phase != StreamPhase::Open) return open_stream(context, holder, *stream);
+  send_renewal(context, holder, *stream, /*logs_in=*/false);
+  return {};
 }
 
-LeaseEvent on_keep_alive_response(ClientContext& context, std::uint64_t process,
-                                  std::uint64_t call) {
-  std::optional<KeepAliveStream>& stream = context.process(process).keep_alive;
-  if (!stream || stream->call != call) return LeaseEvent::None;
+LeaseNews on_keep_alive_response(ClientContext& context, const LeaseHolder& holder,
+                                 const Call& call) {
+  KeepAliveStream* stream = stream_of(context, holder);
+  if (stream == nullptr || stream->call != call.number()) return {};
   stream->call = 0;
-  const Call& ended = *context.client.calls.find(call);
-  const server::CallAnswer& answer = *ended.answer;
-  if (stream->progress == SendState::LogsIn) {
-    stream->via = ended.via;
-    if (answer.error) stream->setback = failure_of(ended, *answer.error);
-    begin_loops(context, process);
-    return LeaseEvent::None;
+  const server::CallAnswer& answer = *call.answer;
+  if (stream->phase == StreamPhase::AwaitLogin) {
+    stream->via = call.via;
+    if (answer.error) stream->setback = failure_of(call, *answer.error);
+    begin_loops(context, holder, *stream);
+    return {};
   }
-  if (answer.error) {
-    stream_ended(context, process, failure_of(ended, *answer.error));
-    return LeaseEvent::None;
-  }
+  if (answer.error) return stream_ended(context, holder, *stream, failure_of(call, *answer.error));
   const auto& renewal = get<rpc::LeaseKeepAliveResponse>(get<rpc::LeaseResponse>(answer.response));
   /// Go on only if the lease still exists.
-  if (renewal.ttl <= 0) return give_up(context, process, {Setback::Kind::LeaseNotFound, ended.via});
+  if (renewal.ttl <= 0)
+    return give_up(context, holder, *stream, {Setback::Kind::LeaseNotFound, call.via});
   lease_renewed(context, *stream, renewal.ttl);
-  return LeaseEvent::Renewed;
+  return {.is_renewed = true};
 }
 
-void keep_alive_connection_lost(ClientContext& context, std::uint64_t process,
-                                const Setback& setback) {
-  const std::optional<KeepAliveStream>& stream = context.process(process).keep_alive;
-  if (stream && stream->progress == SendState::Sent && stream->via == setback.member)
-    stream_ended(context, process, setback);
+LeaseNews keep_alive_connection_lost(ClientContext& context, const LeaseHolder& holder,
+                                     const Setback& setback) {
+  KeepAliveStream* stream = stream_of(context, holder);
+  if (stream == nullptr || stream->phase != StreamPhase::Open || stream->via != setback.member)
+    return {};
+  return stream_ended(context, holder, *stream, setback);
 }
 
-void keep_alive_endpoints_changed(ClientContext& context, std::uint64_t process) {
-  std::optional<KeepAliveStream>& stream = context.process(process).keep_alive;
-  if (!stream) return;
-  if (stream->progress == SendState::AwaitsConnection)
-    stream->sends_at = next_chance(context, keep_alive_route(context, process));
+void keep_alive_endpoints_changed(ClientContext& context, const LeaseHolder& holder) {
+  KeepAliveStream* stream = stream_of(context, holder);
+  if (stream == nullptr) return;
+  if (stream->phase == StreamPhase::AwaitConnection) {
+    stream->sends_at =
+        next_chance(context, context.conn_of(holder.process), keep_alive_route(holder, *stream));
+  }
   // A member checks once per election timeout, and ends the stream at its third miss: 2.5 timeouts on average.
-  const bool is_leaderless = stream->progress == SendState::Sent &&
-                             context.network.of(stream->via) == MemberReach::Serving &&
-                             context.effects.endpoints().leaderless.has(stream->via);
-  if (!is_leaderless) {
+  if (stream->phase != StreamPhase::Open || !lacks_leader(context, stream->via)) {
     stream->ends_at.reset();
   } else if (!stream->ends_at) {
     stream->ends_at = context.now() + context.settings().raft.election_timeout().value() * 5 / 2;

@@ -10,7 +10,8 @@
 //       note its time                   passed since the last            the last response, give the
 //     wait 500 ms, and start over       response, send a renewal         lease up
 //
-// Here one timer stands for all three. It is set to the next tick at which one of them has something to do.
+// Here one timer stands for all three. It is set to the next tick at which one of them has something to do. Their
+// variables are in keep_alive_stream.h.
 //
 // Example: the TTL is 10 s, and the stream is at n1. Renewals go out at 3.5 s, 7 s, and so on. At 4 s, n1
 //
@@ -33,6 +34,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "sim/client/context.h"
 
@@ -46,24 +48,40 @@ constexpr Nanos first_renewal_timeout(bool has_dial_timeout) {
   return seconds(has_dial_timeout ? 3 : 5);
 }
 
-// In each of these, `process` is the number of a program's process.
+// What the stream needs to know of the program that holds the lease. It lasts for one step.
+struct LeaseHolder {
+  std::uint64_t program = 0;
+  std::uint64_t process = 0;  // which has the stream
+  const std::string& line;
+  const Login& login;
+  const std::string& token;
+  const PrintStyle& style;
+  bool has_dial_timeout = false;
+};
+
+// What the holder has to know after an event.
+struct LeaseNews {
+  bool is_renewed = false;
+  bool is_given_up = false;
+  std::uint64_t dropped_call = 0;  // a renewal that has ended without its response, if not 0
+};
 
 // Starts to renew the lease. `grant` is the call that has just granted it, or null.
-void start_keep_alive(ClientContext& context, std::uint64_t process, LeaseId lease,
+void start_keep_alive(ClientContext& context, const LeaseHolder& holder, LeaseId lease,
                       const Call* grant);
-void stop_keep_alive(ClientContext& context, std::uint64_t process);
+LeaseNews stop_keep_alive(ClientContext& context, const LeaseHolder& holder);
 
-// What the stream's program has to know after an event.
-enum class LeaseEvent : std::uint8_t { None, Renewed, GivenUp };
+// ---- The events. Each does nothing if the holder has no stream.
 
+// When the holder is to call on_keep_alive_timer.
 std::optional<Nanos> keep_alive_due(const Process& process);
-LeaseEvent on_keep_alive_timer(ClientContext& context, std::uint64_t process);
+LeaseNews on_keep_alive_timer(ClientContext& context, const LeaseHolder& holder);
 // A call of the stream has ended.
-LeaseEvent on_keep_alive_response(ClientContext& context, std::uint64_t process,
-                                  std::uint64_t call);
+LeaseNews on_keep_alive_response(ClientContext& context, const LeaseHolder& holder,
+                                 const Call& call);
 // The process's connection to the setback's member is gone.
-void keep_alive_connection_lost(ClientContext& context, std::uint64_t process,
-                                const Setback& setback);
-void keep_alive_endpoints_changed(ClientContext& context, std::uint64_t process);
+LeaseNews keep_alive_connection_lost(ClientContext& context, const LeaseHolder& holder,
+                                     const Setback& setback);
+void keep_alive_endpoints_changed(ClientContext& context, const LeaseHolder& holder);
 
 }  // namespace orrery::client

@@ -3,12 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/switches/changes.h"
 #include "base/text.h"
 #include "proto/codec.h"
-#include "sim/client/client.h"
-#include "sim/client/connections/connection.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/streams/flow_control.h"
 #include "sim/client/streams/watch_stream.h"
 
 namespace orrery::client {
@@ -16,9 +13,13 @@ namespace {
 
 // ---- Where to resume
 
-bool resumes_after_progress(const ClientContext& context) {
-  return server::clients_are_too_careful(context.settings().model()) ||
-         context.release_does(switches::Change::ClientResumesAfterProgress);
+// A progress notification says that there is no event up to its revision. Some releases ask for that revision again.
+std::int64_t revision_after_progress(const ClientContext& context, const Watch& watch,
+                                     std::int64_t reported) {
+  const std::int64_t next = std::max(watch.next_revision, reported + 1);
+  if (!context.has_correction(Correction::ClientsResumeByRelease)) return next;
+  if (!context.release_does(Change::ClientResumesAfterProgress)) return reported;
+  return next;
 }
 
 // Advances the resume revision past the last event. A watch created without a revision starts at the header's.
@@ -30,29 +31,39 @@ void advance_past(const ClientContext& context, Watch& watch, const rpc::WatchRe
     if (watch.next_revision != 0) return;
     const std::int64_t requested = watch.request.start_revision;
     watch.next_revision = requested != 0 ? requested : response.header.revision;
-  } else if (resumes_after_progress(context)) {
-    watch.next_revision = std::max(watch.next_revision, response.header.revision + 1);
   } else {
-    watch.next_revision = response.header.revision;
+    watch.next_revision = revision_after_progress(context, watch, response.header.revision);
   }
 }
 
 // ---- Reading
 
-void hand_to_app(Watch& watch, const rpc::WatchResponse& response) {
-  if (watch.app_paused) {
-    watch.buffered.push_back(response);
-    watch.buffered_events += response.events.size();
-    watch.buffered_bytes += rpc::encode(response).size();
+void hand_to_app(WatchReader& reader, const rpc::WatchResponse& response) {
+  if (reader.app_paused) {
+    reader.buffered.push_back(response);
+    reader.buffered_events += response.events.size();
+    reader.buffered_bytes += rpc::encode(response).size();
   } else {
-    watch.responses.push_back(response);
-    watch.events += response.events.size();
+    reader.responses.push_back(response);
+    reader.events += response.events.size();
   }
 }
 
-std::string watch_response_note(const rpc::WatchResponse& response) {
-  if (response.created) return "receives its creation";
-  return text("receives {} event(s)", response.events.size());
+void count_traffic(WatchCost& traffic, const Watch& watch, const rpc::WatchResponse& response) {
+  traffic.events += response.events.size();
+  if (response.compact_revision <= 0) return;
+  const std::int64_t wanted =
+      watch.next_revision != 0 ? watch.next_revision : watch.request.start_revision;
+  traffic.lost += static_cast<std::uint64_t>(response.compact_revision - wanted);
+}
+
+void note_response(const ClientContext& context, const Watch& watch,
+                   const rpc::WatchResponse& response, bool resumes) {
+  if (!context.effects.noting()) return;
+  std::string what = text("receives {} event(s)", response.events.size());
+  if (response.created)
+    what = resumes ? text("resumes at n{}", watch.via) : "receives its creation";
+  context.effects.note(text("{} {}", watch.name.empty() ? watch.line : watch.name, what));
 }
 
 // Handles a response for a watch that was canceled while its create request was pending.
@@ -63,44 +74,33 @@ void leave(ClientContext& context, Watch& watch, const rpc::WatchResponse& respo
   send_cancel(context, watch);
 }
 
-void read_response(ClientContext& context, std::uint64_t number,
-                   const rpc::WatchResponse& response) {
-  Watch& watch = context.watch(number);
-  if (watch.state == Watch::State::Leaving) return leave(context, watch, response);
+// Returns false for a response that only concerns clientv3.
+bool read_response(ClientContext& context, Watch& watch, const rpc::WatchResponse& response) {
+  if (watch.state == Watch::State::Leaving) {
+    leave(context, watch, response);
+    return false;
+  }
   const bool resumes = response.created && watch.state == Watch::State::Resuming;
-  const std::int64_t next_revision =
-      watch.next_revision != 0 ? watch.next_revision : watch.request.start_revision;
+  count_traffic(context.client.new_traffic, watch, response);
+  note_response(context, watch, response, resumes);
   if (response.created) {
     watch.state = Watch::State::Open;
     watch.watch_id = response.watch_id;
   }
   advance_past(context, watch, response);
   if (response.canceled) watch.state = Watch::State::Canceled;
-  if (response.compact_revision > 0) {
-    context.client.new_traffic.lost +=
-        static_cast<std::uint64_t>(response.compact_revision - next_revision);
-  }
-  context.client.new_traffic.events += response.events.size();
-  if (context.effects.noting()) {
-    const std::string what =
-        resumes ? text("resumes at n{}", watch.via) : watch_response_note(response);
-    context.effects.note(text("{} {}", watch.name.empty() ? watch.line : watch.name, what));
-  }
-  // Re-creating a resumed watch is hidden from its reader.
+  // Creating a resumed watch again is hidden from its reader.
   if (!resumes || response.canceled) hand_to_app(watch, response);
-  if (watch.program == 0 || resumes) return;
-  PendingInput notice;
-  notice.watch = number;
-  notice.response = response;
-  notify_program(context, watch.program, notice);
+  return !resumes;
 }
 
-void receive_response(ClientContext& context, std::uint64_t number,
-                      const rpc::WatchResponse& response) {
-  Watch& watch = context.watch(number);
-  note_read(context, watch.process, watch.via);
-  if (watch.paused) return watch.unread.push_back(response);
-  read_response(context, number, response);
+// Returns true if the application has got the response.
+bool receive_response(ClientContext& context, Watch& watch, const rpc::WatchResponse& response) {
+  if (context.is_running(watch.process))
+    record_read(context, context.conn_of(watch.process), watch.via);
+  if (!watch.paused) return read_response(context, watch, response);
+  watch.unread.push_back(response);
+  return false;
 }
 
 // ---- Whose response it is
@@ -131,76 +131,73 @@ std::uint64_t watch_for(const ClientContext& context, std::uint32_t from,
   return response.watch_id == kNoWatchId ? first_open : 0;
 }
 
+// ---- Errors that concern the whole stream
+
 bool has_status(const rpc::WatchResponse& response, Errc status) {
   return response.canceled && response.cancel_reason == wire_text(status);
 }
 
 // clientv3 does not resume after these errors, although it does after other broken streams.
 bool ends_stream(const ClientContext& context, const rpc::WatchResponse& response) {
-  return has_status(response, Errc::NoLeader) ||
-         (has_status(response, Errc::NotForLearner) &&
-          context.release_does(switches::Change::LearnerRefusalEndsWatch));
+  if (has_status(response, Errc::NoLeader)) return true;
+  if (!context.release_does(Change::LearnerRefusalEndsWatch)) return false;
+  return has_status(response, Errc::NotForLearner);
 }
 
-std::vector<std::uint64_t> live_watches(const ClientContext& context, std::uint32_t from,
-                                        std::uint64_t stream) {
-  std::vector<std::uint64_t> out = watches_on(context.client, stream);
-  std::erase_if(out, [&](std::uint64_t number) {
-    const Watch& watch = *context.client.watches.find(number);
-    return watch.via != from || watch.state == Watch::State::Canceled;
-  });
-  return out;
+std::optional<std::uint64_t> end_all_watches(ClientContext& context, std::uint32_t from,
+                                             const server::WatchAnswer& answer) {
+  std::optional<std::uint64_t> reader;
+  for (const std::uint64_t number : live_watches(context.client, from, answer.stream)) {
+    if (receive_response(context, context.watch(number), answer.response)) reader = number;
+  }
+  return reader;
 }
 
 // A few releases of clientv3 take a refused token as a reason for a new stream, which gets a new token (etcd #12385).
-std::optional<Errc> refusal_to_retry(const ClientContext& context,
-                                     const rpc::WatchResponse& response) {
-  if (!response.created || !response.canceled || context.approximates_etcdctl() ||
-      !context.release_does(switches::Change::ClientReopensWatchForToken) ||
-      context.release_does(switches::Change::ClientAcceptsWatchRefusal))
-    return std::nullopt;
+std::optional<Errc> refused_token(const ClientContext& context,
+                                  const rpc::WatchResponse& response) {
+  if (context.release_does(Change::ClientAcceptsWatchRefusal)) return std::nullopt;
+  if (!context.release_does(Change::ClientReopensWatchForToken)) return std::nullopt;
+  if (!context.has_correction(Correction::RefusedTokensReopenWatches)) return std::nullopt;
   for (const Errc why : {Errc::InvalidAuthToken, Errc::AuthOldRevision}) {
     if (response.cancel_reason.ends_with(wire_text(why))) return why;
   }
   return std::nullopt;
 }
 
-void reopen_with_new_token(ClientContext& context, std::uint32_t from, std::uint64_t stream,
-                           Errc why) {
-  context.send(from, server::CallReset{.number = stream, .is_watch = true});
-  resume_watches(context, live_watches(context, from, stream),
-                 {Setback::Kind::ErrorResponse, from, fail(why).error()});
-}
-
 }  // namespace
 
-void refused_by_learner(ClientContext& context, std::uint32_t from, std::uint64_t stream) {
-  resume_watches(context, live_watches(context, from, stream),
-                 {Setback::Kind::ErrorResponse, from, fail(Errc::NotForLearner).error()});
+std::optional<Setback> take_stream_refusal(ClientContext& context, std::uint32_t from,
+                                           const server::WatchAnswer& answer) {
+  const rpc::WatchResponse& response = answer.response;
+  if (!response.canceled || ends_stream(context, response)) return std::nullopt;
+  if (has_status(response, Errc::NotForLearner))
+    return Setback{Setback::Kind::ErrorResponse, from, fail(Errc::NotForLearner).error()};
+  const std::optional<Errc> why = refused_token(context, response);
+  if (!why || !response.created) return std::nullopt;
+  context.send(from, server::CallReset{.number = answer.stream, .is_watch = true});
+  return Setback{Setback::Kind::ErrorResponse, from, fail(*why).error()};
 }
 
-void Client::on(ClientContext& context, std::uint32_t from, const server::WatchAnswer& answer) {
+std::optional<std::uint64_t> receive_watch_answer(ClientContext& context, std::uint32_t from,
+                                                  const server::WatchAnswer& answer) {
   const rpc::WatchResponse& response = answer.response;
-  if (ends_stream(context, response)) {
-    for (const std::uint64_t number : live_watches(context, from, answer.stream))
-      receive_response(context, number, response);
-    return;
-  }
-  if (has_status(response, Errc::NotForLearner))
-    return context.library.refused_by_learner(context, from, answer.stream);
-  if (const std::optional<Errc> why = refusal_to_retry(context, response))
-    return reopen_with_new_token(context, from, answer.stream, *why);
+  if (ends_stream(context, response)) return end_all_watches(context, from, answer);
   const std::uint64_t number = watch_for(context, from, answer);
-  if (number == 0) return on(context, from, server::DataFrame{answer.stream, answer.bytes});
+  if (number == 0) {  // nobody wants it, but its bytes still count
+    on_data_frame(context, from, {answer.stream, answer.bytes});
+    return std::nullopt;
+  }
   Watch& watch = context.watch(number);
   take_bytes(context, watch, answer.bytes);
   watch.attempts = 1;
-  // Record which watch owns the following responses, even if it is not being read.
+  // The following responses have this ID, and must find the watch even if it is not being read.
   if (response.created) {
     watch.create_order = 0;
     watch.watch_id = response.watch_id;
   }
-  receive_response(context, number, response);
+  if (!receive_response(context, watch, response)) return std::nullopt;
+  return number;
 }
 
 // ---- A reader that stops
@@ -227,36 +224,14 @@ void set_paused(ClientContext& context, std::uint64_t number, bool paused) {
   watch.unread.clear();
   watch.read_bytes += std::exchange(watch.held_bytes, 0);
   give_credit(context, watch);
-  for (const rpc::WatchResponse& response : unread) read_response(context, number, response);
+  for (const rpc::WatchResponse& response : unread) read_response(context, watch, response);
 }
 
-Sequence<rpc::WatchResponse> take_buffer(Watch& watch) {
-  watch.app_paused = false;
-  watch.buffered_events = 0;
-  watch.buffered_bytes = 0;
-  return std::exchange(watch.buffered, {});
-}
-
-std::string_view to_text(Watch::State state) {
-  switch (state) {
-    case Watch::State::Opening: return "opening";
-    case Watch::State::Open: return "open";
-    case Watch::State::Canceled: return "canceled";
-    case Watch::State::Resuming: return "resuming";
-    case Watch::State::Leaving: return "leaving";
-  }
-  return "";
-}
-
-WatchCost& WatchCost::operator+=(const WatchCost& other) {
-  connections += other.connections;
-  opened += other.opened;
-  requests += other.requests;
-  bytes_sent += other.bytes_sent;
-  bytes_received += other.bytes_received;
-  events += other.events;
-  lost += other.lost;
-  return *this;
+Sequence<rpc::WatchResponse> take_buffer(WatchReader& reader) {
+  reader.app_paused = false;
+  reader.buffered_events = 0;
+  reader.buffered_bytes = 0;
+  return std::exchange(reader.buffered, {});
 }
 
 }  // namespace orrery::client

@@ -2,45 +2,37 @@
 
 #include <utility>
 
-#include "proto/codec.h"
-#include "server/watches/http2.h"
-#include "sim/client/client.h"
 #include "sim/client/connections/retry.h"
-#include "sim/client/connections/unary_call.h"
-#include "sim/client/programs/program_api.h"
+#include "sim/client/open_calls.h"
+#include "sim/client/simple/simple_client.h"
+#include "sim/client/streams/flow_control.h"
 #include "sim/client/streams/watch_responses.h"
 
 namespace orrery::client {
 namespace {
 
 void send_watch_call(ClientContext& context, const Watch& watch, server::WatchCall call) {
-  WatchCost& traffic = context.client.new_traffic;
-  WatchConnection& connection = context.client.watch_connections.at_or_new(watch.via);
-  if (!connection.open) {
-    connection.open = true;
-    connection.window = watch.window;
-    connection.frame = watch.frame;
-    ++traffic.connections;
-    ++traffic.opened;
-  }
-  call.window = connection.window;
-  call.frame = connection.frame;
   call.needs_leader = watch.needs_leader;
-  call.small_buffers = watch.small_buffers;
-  ++traffic.requests;
-  traffic.bytes_sent +=
-      server::kFrameHead + server::kMessageHead + rpc::encode(call.request).size();
-  record_write(context, watch.process, watch.via);
+  describe_window(context, watch, call);
+  if (context.is_running(watch.process))
+    record_write(context, context.conn_of(watch.process), watch.via);
   context.send(watch.via, std::move(call));
 }
 
+// ---- The waits. Each returns the phase in which the watch then is.
+
+StreamPhase await_member(ClientContext& context, const Watch& watch, std::uint64_t number) {
+  ClientConn& conn = context.conn_of(watch.process);
+  context.set_timer({TimerId::Kind::Watch, number},
+                    next_chance(context, conn, route_of(watch, number)));
+  return StreamPhase::AwaitConnection;
+}
+
 // A stream keeps the token that it was opened with, so clientv3 fetches a fresh one for each.
-void log_in_for_watch(ClientContext& context, std::uint64_t number,
-                      const std::optional<Setback>& setback) {
-  Watch& watch = context.watch(number);
-  watch.progress = SendState::LogsIn;
+StreamPhase log_in_for_watch(ClientContext& context, const Watch& watch, std::uint64_t number,
+                             const std::optional<Setback>& setback) {
   if (setback) {
-    context.decide({.kind = ClientDecision::Kind::LoggedInAgain,
+    context.record({.kind = ClientDecision::Kind::LoggedInAgain,
                     .about = route_of(watch, number).about,
                     .reason = *setback});
   }
@@ -48,53 +40,124 @@ void log_in_for_watch(ClientContext& context, std::uint64_t number,
   call.login_for_watch = number;
   call.process = watch.process;
   call.via = watch.via;
-  call.style.as_etcdctl = watch.style.as_etcdctl && watch.state == Watch::State::Opening;
-  call.auth.is_first = call.style.as_etcdctl;
+  call.options = {.timeout = context.settings().calls.client_timeout};
+  // etcdctl's first login is part of making its client. The later ones are clientv3's own.
+  call.auth.is_first = watch.style.as_etcdctl && watch.state == Watch::State::Opening;
+  call.style.as_etcdctl = call.auth.is_first;
   open_call(context, std::move(call));
+  return StreamPhase::AwaitLogin;
 }
 
-void reopen_later(ClientContext& context, std::uint64_t number) {
+StreamPhase reopen_later(ClientContext& context, const Watch& watch, std::uint64_t number) {
   constexpr Nanos kReopenPause = millis(100);
-  Watch& watch = context.watch(number);
-  watch.progress = SendState::BacksOff;
-  context.decide({.kind = ClientDecision::Kind::Waits,
+  context.record({.kind = ClientDecision::Kind::Waits,
                   .about = route_of(watch, number).about,
                   .reason = *watch.setback,
                   .wait = kReopenPause});
   context.set_timer({TimerId::Kind::Watch, number}, context.now() + kReopenPause.value());
+  return StreamPhase::BackOff;
 }
+
+// ---- The way to a member
+
+StreamPhase open_watch_stream(ClientContext& context, Watch& watch, std::uint64_t number) {
+  const bool has_user = !watch.login.name.empty();
+  const std::optional<Setback> setback = watch.setback;
+  // The first login has a deadline, so it waits for a connection by itself.
+  if (has_user && !setback) return log_in_for_watch(context, watch, number, setback);
+  ClientConn& conn = context.conn_of(watch.process);
+  const auto member = choose_member(context, conn, route_of(watch, number), watch.setback);
+  /// Go on only if the client has a connection to open the stream on.
+  if (!member.has_value()) return await_member(context, watch, number);
+  watch.via = *member;
+  if (has_user) return log_in_for_watch(context, watch, number, setback);
+  send_create(context, number, {});
+  return StreamPhase::Open;
+}
+
+void take_watch_token(ClientContext& context, const Call& login) {
+  Watch& watch = context.watch(login.login_for_watch);
+  if (watch.state == Watch::State::Leaving) {
+    watch.state = Watch::State::Canceled;
+    return;
+  }
+  watch.via = login.via;
+  send_create(context, login.login_for_watch, login.auth.token);
+  watch.phase = StreamPhase::Open;
+}
+
+// etcdctl exits if its first login fails. Later ones are clientv3's, which keeps trying while members are unavailable.
+void take_failed_watch_login(ClientContext& context, Call& login, const Error& error) {
+  Watch& watch = context.watch(login.login_for_watch);
+  const bool is_final = login.auth.is_first || !is_unavailable(error);
+  login.auth.is_pending = false;
+  login.auth.has_failed = is_final;
+  if (is_final || watch.state == Watch::State::Leaving) {
+    watch.state = Watch::State::Canceled;
+    return;
+  }
+  watch.setback = failure_of(login, error);
+  watch.via = endpoint_after(context.conn_of(watch.process), login.via);
+  watch.phase = reopen_later(context, watch, login.login_for_watch);
+}
+
+// A watch without a process gets one of its own.
+void start_watch(ClientContext& context, std::uint64_t number) {
+  if (context.is_simple()) return simple::open_watch(context, number);
+  Watch& watch = context.watch(number);
+  watch.hashes_all = context.hashes_all();
+  if (!context.is_running(watch.process)) {
+    ClientConn conn = conn_for(context, watch.fixed_via ? watch.via : 0, watch.endpoints);
+    // etcdctl's watches both require a leader and send pings, so we assume that the one comes with the other.
+    if (watch.needs_leader) conn.pings = true;
+    watch.process = start_process(context, std::move(conn));
+  }
+  context.process(watch.process).watches.push_back(number);
+  open_watch(context, number);
+}
+
+// ---- Ending
 
 bool awaits_creation(const Watch& watch) {
   if (watch.state == Watch::State::Leaving) return watch.watch_id == kNoWatchId;
   return watch.state == Watch::State::Opening || watch.state == Watch::State::Resuming;
 }
 
+// Stops the watch's timer. Returns true if the watch is between two streams, so that no member knows of it.
+bool stop_waiting(ClientContext& context, std::uint64_t number) {
+  if (context.is_simple()) return simple::stop_waiting(context, number);
+  context.set_timer({TimerId::Kind::Watch, number}, std::nullopt);
+  const Watch& watch = context.watch(number);
+  context.touch(watch.process);
+  return watch.phase == StreamPhase::AwaitConnection || watch.phase == StreamPhase::BackOff;
+}
+
 }  // namespace
 
 // ---- Opening
 
-void Client::begin(ClientContext& context, const BeginWatch& command) {
+void begin_watch(ClientContext& context, const BeginWatch& command) {
   Watch watch;
   watch.line = command.line;
   watch.name = command.name;
-  watch.fixed_via = command.via != 0;
-  watch.via = command.via == 0 ? 1 : command.via;
-  if (!server::clients_ignore_silence(context.settings().model()))
-    watch.endpoints = command.endpoints;
-  if (!watch.endpoints.empty()) watch.via = watch.endpoints.front();
   watch.request = command.request;
   watch.login = command.login;
   watch.style = command.style;
+  watch.needs_leader = command.needs_leader;
+  if (context.has_correction(Correction::StreamsKnowTheirEndpoints))
+    watch.endpoints = command.endpoints;
+  watch.fixed_via = command.via != 0;
+  watch.via = command.via == 0 ? 1 : command.via;
+  if (!watch.endpoints.empty()) watch.via = watch.endpoints.front();
   if (command.window != 0) watch.window = command.window;
   watch.frame = command.frame;
-  watch.needs_leader = command.needs_leader;
   watch.small_buffers = command.small_buffers;
   if (const std::uint64_t* first = context.client.named_watches.find(command.shares)) {
-    const Watch& shared = *context.client.watches.find(*first);
-    watch.stream = shared.stream;
-    watch.via = shared.via;
-    watch.process = shared.process;
-    watch.small_buffers = shared.small_buffers;
+    const Watch& other = *context.client.watches.find(*first);
+    watch.stream = other.stream;
+    watch.via = other.via;
+    watch.process = other.process;
+    watch.small_buffers = other.small_buffers;
   }
   add_watch(context, std::move(watch));
 }
@@ -107,55 +170,27 @@ std::uint64_t add_watch(ClientContext& context, Watch watch) {
   const std::uint64_t stream = watch.stream == 0 ? number : watch.stream;
   client.watches.put(number, std::move(watch));
   put_on_stream(context, number, stream);
-  context.library.start_watch(context, number);
+  start_watch(context, number);
   return number;
-}
-
-void start_watch(ClientContext& context, std::uint64_t number) {
-  Watch& watch = context.watch(number);
-  watch.hashes_all = context.hashes_all();
-  if (!context.client.processes.contains(watch.process)) {
-    Process process = process_for(context, watch.fixed_via ? watch.via : 0, watch.endpoints);
-    // etcdctl's watches both require a leader and send pings, so we assume that the one comes with the other.
-    if (watch.needs_leader) process.pings = true;
-    watch.process = start_process(context, std::move(process));
-  }
-  context.process(watch.process).watches.push_back(number);
-  open_watch(context, number);
 }
 
 void open_watch(ClientContext& context, std::uint64_t number) {
   Watch& watch = context.watch(number);
-  const bool has_user = !watch.login.name.empty();
-  const std::optional<Setback> setback = watch.setback;
-  // The first login has a deadline, so it waits for a connection by itself.
-  if (has_user && !setback) return log_in_for_watch(context, number, setback);
-  const Route route = route_of(watch, number);
-  const std::uint32_t member = choose_member(context, route, watch.setback);
-  /// Go on only if the client has a connection to open the stream on.
-  if (member == 0) {
-    watch.progress = SendState::AwaitsConnection;
-    return context.set_timer({TimerId::Kind::Watch, number}, next_chance(context, route));
-  }
-  watch.via = member;
-  if (has_user) return log_in_for_watch(context, number, setback);
-  send_create(context, number, {});
+  watch.phase = open_watch_stream(context, watch, number);
 }
 
-void watch_logged_in(ClientContext& context, const Call& login) {
-  Watch& watch = context.watch(login.login_for_watch);
-  if (watch.state == Watch::State::Leaving) {
-    watch.state = Watch::State::Canceled;
-    return;
+void on_watch_login(ClientContext& context, std::uint64_t call, CallResult result) {
+  if (result.answer.error) {
+    take_failed_watch_login(context, context.call(call), *result.answer.error);
+  } else {
+    take_watch_token(context, context.call(call));
   }
-  watch.via = login.via;
-  send_create(context, login.login_for_watch, login.auth.token);
+  end_call(context, call, std::move(result.answer));
 }
 
 // A resuming watch starts at the first revision that it has not seen.
 void send_create(ClientContext& context, std::uint64_t number, const std::string& token) {
   Watch& watch = context.watch(number);
-  watch.progress = SendState::Sent;
   watch.create_order = ++context.client.create_count;
   rpc::WatchCreateRequest request = watch.request;
   if (watch.next_revision != 0) request.start_revision = watch.next_revision;
@@ -163,25 +198,33 @@ void send_create(ClientContext& context, std::uint64_t number, const std::string
                   {.stream = watch.stream, .request = std::move(request), .token = token});
 }
 
+void ask_for_progress(ClientContext& context, const AskProgress& command) {
+  const std::uint64_t* number = context.client.named_watches.find(command.name);
+  if (number == nullptr) return;
+  const Watch& watch = *context.client.watches.find(*number);
+  if (watch.state != Watch::State::Open) return;
+  send_watch_call(context, watch,
+                  {.stream = watch.stream, .request = rpc::WatchProgressRequest{}, .token = {}});
+}
+
 // ---- Resuming
 
-void resume_watches(ClientContext& context, std::vector<std::uint64_t> lost,
+void resume_watches(ClientContext& context, const std::vector<std::uint64_t>& lost,
                     const Setback& setback) {
-  std::erase_if(lost, [&](std::uint64_t number) { return starts_over(context, number); });
   OrderedMap<std::uint64_t, std::uint64_t> new_streams;
   for (const std::uint64_t number : lost) {
     Watch& watch = context.watch(number);
-    const Process& process = context.process(watch.process);
+    const ClientConn& conn = context.conn_of(watch.process);
     if (!move_to_new_stream(context, number, new_streams)) continue;
     watch.setback = setback;
-    watch.via = endpoint_after(process, watch.via);
+    watch.via = endpoint_after(conn, watch.via);
     // A broken connection has its own backoff. A member that has refused the stream would do so again at once.
-    const bool has_tried_all = watch.attempts++ >= process.endpoints.size();
+    const bool has_tried_all = watch.attempts++ >= conn.endpoints.size();
     /// True if every endpoint has refused the stream.
     if (setback.error && has_tried_all) {
-      reopen_later(context, number);
+      watch.phase = reopen_later(context, watch, number);
     } else {
-      open_watch(context, number);
+      watch.phase = open_watch_stream(context, watch, number);
     }
   }
 }
@@ -207,32 +250,11 @@ bool move_to_new_stream(ClientContext& context, std::uint64_t number,
   return true;
 }
 
-// etcdctl exits if its first login fails. Later ones are clientv3's, which keeps trying while members are unavailable.
-bool retry_watch_login(ClientContext& context, const Call& login, const Error& error) {
-  Watch& watch = context.watch(login.login_for_watch);
-  const bool is_final = login.auth.is_first || !is_unavailable(error);
-  if (is_final || watch.state == Watch::State::Leaving) {
-    watch.state = Watch::State::Canceled;
-    return !is_final;
-  }
-  watch.setback = failure_of(login, error);
-  watch.via = endpoint_after(context.process(watch.process), login.via);
-  reopen_later(context, login.login_for_watch);
-  return true;
-}
-
 // ---- Ending
-
-bool stop_waiting(ClientContext& context, std::uint64_t number) {
-  context.set_timer({TimerId::Kind::Watch, number}, std::nullopt);
-  const Watch& watch = context.watch(number);
-  context.touch(watch.process);
-  return watch.progress == SendState::AwaitsConnection || watch.progress == SendState::BacksOff;
-}
 
 // A pending create request cannot be withdrawn, so such a watch is canceled as soon as its ID is known.
 void cancel_watch(ClientContext& context, std::uint64_t number) {
-  const bool is_between_streams = context.library.stop_waiting(context, number);
+  const bool is_between_streams = stop_waiting(context, number);
   Watch& watch = context.watch(number);
   take_buffer(watch);  // clientv3 discards it when the watch's context ends
   if (awaits_creation(watch)) {
@@ -256,7 +278,7 @@ void drop_stream(ClientContext& context, std::uint64_t number) {
   const std::uint64_t stream = known.stream;
   context.send(known.via, server::CallReset{.number = stream, .is_watch = true});
   for (const std::uint64_t one : watches_on(client, stream)) {
-    context.library.stop_waiting(context, one);
+    stop_waiting(context, one);
     Watch& watch = context.watch(one);
     watch.state = Watch::State::Canceled;
     watch.canceling = true;
@@ -269,24 +291,22 @@ void drop_stream(ClientContext& context, std::uint64_t number) {
     const Watch* waiting = client.watches.find(client.calls.find(call)->login_for_watch);
     if (waiting != nullptr && waiting->stream == stream) logins.push_back(call);
   }
-  for (const std::uint64_t call : logins) abandon(context, call);
+  for (const std::uint64_t call : logins) abandon_call(context, call);
+}
+
+void reset_streams(ClientContext& context, const std::vector<std::uint64_t>& watches) {
+  OrderedMap<std::uint64_t, bool> streams;
+  for (const std::uint64_t number : watches) {
+    const Watch& watch = *context.client.watches.find(number);
+    if (streams.put(watch.stream, true))
+      context.send(watch.via, server::CallReset{.number = watch.stream, .is_watch = true});
+  }
 }
 
 // ---- Streams
 
-void Client::begin(ClientContext& context, const AskProgress& command) {
-  const std::uint64_t* number = context.client.named_watches.find(command.name);
-  if (number == nullptr) return;
-  const Watch& watch = *context.client.watches.find(*number);
-  if (watch.state != Watch::State::Open) return;
-  send_watch_call(context, watch,
-                  {.stream = watch.stream, .request = rpc::WatchProgressRequest{}, .token = {}});
-}
-
 Route route_of(const Watch& watch, std::uint64_t number) {
-  return {.process = watch.process,
-          .first = watch.via,
-          .about = {.watch = number, .program = watch.program}};
+  return {.first = watch.via, .about = {.watch = number, .program = watch.program}};
 }
 
 std::vector<std::uint64_t> watches_on(const ClientState& client, std::uint64_t stream) {
@@ -298,6 +318,16 @@ std::vector<std::uint64_t> watches_on(const ClientState& client, std::uint64_t s
   return out;
 }
 
+std::vector<std::uint64_t> live_watches(const ClientState& client, std::uint32_t member,
+                                        std::uint64_t stream) {
+  std::vector<std::uint64_t> out = watches_on(client, stream);
+  std::erase_if(out, [&](std::uint64_t number) {
+    const Watch& watch = *client.watches.find(number);
+    return watch.via != member || watch.state == Watch::State::Canceled;
+  });
+  return out;
+}
+
 void put_on_stream(ClientContext& context, std::uint64_t number, std::uint64_t stream) {
   Watch& watch = context.watch(number);
   context.client.on_streams.erase(std::pair(watch.stream, number));
@@ -305,6 +335,17 @@ void put_on_stream(ClientContext& context, std::uint64_t number, std::uint64_t s
   watch.stream = stream;
   watch.create_order = 0;
   watch.watch_id = kNoWatchId;
+}
+
+std::string_view to_text(Watch::State state) {
+  switch (state) {
+    case Watch::State::Opening: return "opening";
+    case Watch::State::Open: return "open";
+    case Watch::State::Canceled: return "canceled";
+    case Watch::State::Resuming: return "resuming";
+    case Watch::State::Leaving: return "leaving";
+  }
+  return "";
 }
 
 }  // namespace orrery::client

@@ -207,7 +207,7 @@ Result<Whom> whom_of(const Arguments& arguments, const sim::World& world) {
 
 client::PrintStyle style_in(const PlainCommand& typed, const sim::World& world) {
   client::PrintStyle out = style_of(typed.arguments);
-  out.as_etcdctl = typed.arguments.has(kAsEtcdctl);
+  out.as_etcdctl = typed.arguments.has(kAsEtcdctl) && !typed.arguments.is_on("--with-deadline");
   if (out.as_etcdctl || !differs_as_etcdctl(*typed.row, typed.arguments))
     choose_etcdctl(out, world);
   return out;

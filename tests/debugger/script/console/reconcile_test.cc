@@ -64,6 +64,15 @@ TEST(Reconcile, AFailedRequestOrABreakpointEndsThePass) {
   EXPECT_TRUE(has(console.run("crash n1\nreconcile cache --live"), "list: the request failed"));
 }
 
+TEST(Reconcile, AWriteThatGetsNoResponseFailsAtItsDeadlineAlsoInTheSavedRun) {
+  TestConsole console = with_informer();
+  EXPECT_TRUE(has(console.run("settle\nhold n1->c2\nreconcile cache"), "the request failed"));
+  console.run("expect c2.calls == 0 and c2.error == \"context deadline exceeded\"");
+  const auto replayed = replay("t.orrery", record(console.interpreter.timeline()));
+  ASSERT_TRUE(replayed) << replayed.error().detail;
+  EXPECT_EQ(replayed->world().digest(), console.interpreter.world().digest());
+}
+
 TEST(Reconcile, ErrorsSayWhatWasExpected) {
   TestConsole console = with_informer();
   for (const std::string value : {"2", "replicas=-1", "replicas=101", "replicas=2,pods="}) {

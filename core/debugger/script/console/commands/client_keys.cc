@@ -169,6 +169,9 @@ constexpr std::array kTxnFlags{
     FlagRow{"interactive", 'i', "", "",
             "read the transaction from the following lines, as etcdctl does"},
     placed_first(kResultNameFlag),
+    FlagRow{"with-deadline", '\0', "", "",
+            "give up after --command-timeout, as a program that uses clientv3 would. etcdctl's own "
+            "transactions have no deadline"},
 };
 
 constexpr std::array kKeyCommands{

@@ -15,7 +15,9 @@
 #include "base/digest.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
+#include "base/switches/corrections.h"
 #include "base/text.h"
+#include "compat/correction_table.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/world_terms.h"
@@ -193,9 +195,16 @@ class ReconcilePass {
     return {};
   }
 
+  // A controller's writes have a deadline. In older saved runs, every transaction has one.
+  std::string_view deadline_flag() const {
+    const std::uint32_t model = on_.world().config().settings.model();
+    return server::model_has(model, server::Correction::CommandsMayWaitForever) ? " --with-deadline"
+                                                                                : "";
+  }
+
   std::string txn_line(const GuardedWrite& one) const {
     const std::string key = quoted(std::string_view(one.key));
-    return text("txn {} if {}then {}", flags_,
+    return text("txn {}{} if {}then {}", flags_, deadline_flag(),
                 one.mod_revision ? text("mod({}) = \"{}\" ", key, *one.mod_revision) : "",
                 one.value ? text("put {} {}", key, *one.value) : "del " + key);
   }

@@ -106,6 +106,15 @@ def test_candidates_without_leases_all_win_if_they_ignore_their_sessions(console
     console("cluster 1", "settle election", "elect svc A --name A", *waiting, *ended, f"expect {outcome}")
 
 
+@pytest.mark.parametrize(
+    ("release", "flag", "holders"), [("v3.4.3", "--ignore-expiry", 2), ("v3.4.3", "", 0), ("v3.5.0", "--ignore-expiry", 0)]
+)
+def test_waiters_without_leases_all_get_a_bare_mutex_only_in_an_early_release(console, release, flag, holders):
+    waiting = [f"lock job --name {name} --ttl=2 {flag}" for name in "BC"]
+    ended = ("lease revoke L2", "lease revoke L3", "run 3s", "cancel A", "run 1s")
+    console(exactly(release, 1), "settle election", "lock job --name A", *waiting, *ended, f"expect holders == {holders}")
+
+
 @pytest.mark.parametrize(("release", "is_endless"), [("v3.4.23", True), ("v3.4.32", False), ("v3.5.13", True), ("v3.6.4", False)])
 @pytest.mark.parametrize("length", ["3s", "3200ms"])
 def test_a_deposed_leader_of_an_early_release_reports_an_endless_lease(console, release, is_endless, length):

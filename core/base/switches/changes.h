@@ -99,11 +99,12 @@ enum class Change : std::uint16_t {
   WatchReportsTokenErrors,
   ClientReopensWatchForToken,
   ClientAcceptsWatchRefusal,
-  // -- This came with model 12.
+  // -- These came with model 12.
   SilentStreamsTimeOut,
+  MutexChecksOwnKey,
 };
 
-inline constexpr std::size_t kChanges = 75;
+inline constexpr std::size_t kChanges = 76;
 static_assert(kChanges <= kMaxSwitches, "raise kMaxSwitches");
 
 }  // namespace orrery::switches

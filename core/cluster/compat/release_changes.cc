@@ -365,6 +365,11 @@ constexpr std::array kChangeRows{
               "#23081 #23080 #23079",
               "A member closes the stream of a peer from which it has read nothing for 5 s, and so "
               "loses the messages that wait in it."},
+    ChangeRow{Change::MutexChecksOwnKey,
+              "MutexChecksOwnKey",
+              {kNever, 0, 0, 0},
+              "clientv3 concurrency/mutex.go (Lock)",
+              "A mutex whose turn has come checks that its own key has not expired meanwhile."},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 

@@ -177,10 +177,17 @@ void tried(ProgramApi& api, LockHold& work, const rpc::TxnResponse& txn) {
   find_owner(api, work);
 }
 
+// A bare Campaign never looks at its own key again, and neither does an early release's bare Lock. That key may have
+// expired too, so several contenders can win at once (etcd #11007).
+bool confirms_own_key(const ProgramApi& api, const LockHold& work) {
+  if (!work.ignores_expiry) return true;
+  if (!api.release_does(Change::MutexChecksOwnKey)) return false;
+  return work.kind == LockHold::Kind::Lock;
+}
+
 void found_owner(ProgramApi& api, LockHold& work, const rpc::RangeResponse& found) {
   if (found.kvs.empty()) {
-    // Its own key may have expired too, so several candidates can win at once (etcd #11007).
-    if (work.ignores_expiry) return held(api, work, found.header);
+    if (!confirms_own_key(api, work)) return held(api, work, found.header);
     work.phase = HoldPhase::Confirm;
     api.ask(range_of(work.key));
     return;

@@ -67,8 +67,7 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
     approximate("the real watch is canceled, and its stream stays open");
   } else if (kills || has_unusual_session(command)) {
     return unmapped(
-        "`cancel --kill` of a lock, `lock --lease` and `elect --ignore-expiry` are supported only "
-        "in the "
+        "`cancel --kill` of a lock, `lock --lease` and `--ignore-expiry` are supported only in the "
         "simulator");
   }
   const auto* program = get_if<client::BeginProgram>(&command);

@@ -84,6 +84,7 @@ Result<client::ClientCommand> begin_lock(const Arguments& arguments) {
   work.ttl = arguments.integer("--ttl", arguments.has(kAsEtcdctl) ? 10 : 60);
   work.lease = lease_in(arguments, "--lease");
   work.borrows_lease = work.lease != LeaseId(0);
+  work.ignores_expiry = arguments.is_on("--ignore-expiry");
   if (work.borrows_lease && arguments.has("--ttl"))
     return fail_at(arguments.place(), "expected --ttl for a new lease or --lease, found both");
   return runs(arguments, work);
@@ -180,6 +181,9 @@ constexpr std::array kLockFlags{
         "use and renew this lease instead of a new one, like clientv3's WithLease, and leave it "
         "when unlocking. Clients that share a lease all get the lock at once",
         "0"},
+    FlagRow{"ignore-expiry", '\0', "", "",
+            "never look at the session, like a bare call of clientv3's Mutex.Lock. In etcd 3.4, a "
+            "waiter can then get the lock after its lease has ended"},
     FlagRow{"name", '\0', "NAME", "", "name of this lock client (default: lock1, lock2, ...)"},
 };
 

@@ -171,7 +171,8 @@ constexpr std::array kTxnFlags{
     placed_first(kResultNameFlag),
     FlagRow{"with-deadline", '\0', "", "",
             "give up after --command-timeout, as a program that uses clientv3 would. etcdctl's own "
-            "transactions have no deadline"},
+            "transactions have no deadline",
+            "", "", -1},
 };
 
 constexpr std::array kKeyCommands{

@@ -93,7 +93,6 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"end_step", "settle_processes"},
     {"ping_timed_out", "on_ping_timeout"},
     {"look_at_all_endpoints", "Client::endpoints_changed"},
-    {"has_processes", "Client::follows_endpoints"},
     {"only_logs_in", "after_login"},
     {"on_login_response", "after_login"},
     {"login_failed", "after_failure"},

@@ -12,7 +12,7 @@
 //   connections/   unary_call.h      log in, and repeat a failed request if retry.h says that this is safe
 //                  connection.h      dial every endpoint, back off, ping, and choose one that is ready
 //
-// A layer calls down, and never up. It returns its result to client.cc, which hands that to the caller that waits.
+// A call and a stream do not know who uses them. They return their result, and client.cc hands it to its caller.
 //
 // A client sees little of what happens to a member. If the member crashes, its connections close, and the client moves
 // on at once. If it is paused or cut off, its connections only fall silent, and it takes a deadline or a ping to find

@@ -258,8 +258,10 @@ std::string show_matches(const VolatileState& memory) {
   if (!events || events->empty()) return "nothing has been written\n";
   std::string out;
   for (watch::Event event : *events) {
+    // The watchers have moved on since that write, so they are asked about another one of the same key.
     event.kv.mod_revision = now + 1;
-    out += text("{} at revision {}\n", quoted(event.kv.key.view()), now + 1);
+    out += text("{} changed at revision {}. Its next change would be matched like this:\n",
+                quoted(event.kv.key.view()), now);
     for (const std::string& line :
          watch::lines_of(watch::verdicts_of(memory.watches, event), memory.watches)) {
       out += "  " + line + "\n";

@@ -139,6 +139,8 @@ export class Browser {
 
   async type(line) {
     await this.click('#line');
+    // A refused line stays in the prompt.
+    await this.ask(`document.getElementById('line').select()`);
     await this.driver.insert(line);
     return this.press('Enter');
   }

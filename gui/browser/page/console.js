@@ -92,6 +92,11 @@ class Console {
     if (scenario) this.run.core.ask('scenario_action', { action: `scenario prompt ${line}` });
     const went = await this.run.act('execute', isPlain ? { line } : { line, typed: true });
     this.run.tell('typed');
+    // A refused line comes back selected, so that it can be corrected or typed over.
+    if (!went && !this.hasTakenSteps && !line.includes('\n') && !at('line').value) {
+      at('line').value = line;
+      at('line').setSelectionRange(0, line.length);
+    }
     if (scenario && !went && !this.hasTakenSteps && line.includes('\n')) await scenario.markRefused(line);
     else this.revealOutput();
   }

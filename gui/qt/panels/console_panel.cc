@@ -197,6 +197,11 @@ void ConsolePanel::run_line(const QString& line) {
     scenario.apply("scenario draft " + typed);
     if (scenario.lines_model().draft) return scenario_->setFocus();
   }
+  // A refused line comes back selected, so that it can be corrected or typed over.
+  if (!is_done && !has_stepped && !line.contains(u'\n') && line_->text().isEmpty()) {
+    line_->setText(line);
+    line_->selectAll();
+  }
   show_answer();
 }
 

@@ -26,6 +26,8 @@ test_one_meaning() { ORRERY_SCENARIOS=300 test_release -R '^OneMeaning\.'; }
 
 test_comparisons() { ORRERY_SCENARIOS=500 test_release -R '^Comparisons\.'; }
 
+test_drawn_numbers() { ORRERY_SCENARIOS=500 test_release -R '^DrawnNumbersAgree\.'; }
+
 test_marked_sessions() { ORRERY_SCENARIOS=300 test_release -R '^MarkedSessions\.'; }
 
 test_read_sessions() { ORRERY_SCENARIOS=200 test_release -R '^ReadSessions\.'; }
@@ -55,6 +57,8 @@ row meaning nightly - "300 generated scenarios give the same results in a script
   test_one_meaning
 row compared nightly - "in 500 generated runs, each comparison that a headline states agrees with the run, and its view draws it" \
   test_comparisons
+row numbers nightly - "in every lab and in 500 generated runs, each number that a view draws equals the state that it names" \
+  test_drawn_numbers
 row marked nightly - "in 300 generated sessions with edits and branches, each mark keeps its fact, caption and selection, or says that it is gone" \
   test_marked_sessions
 row indexed nightly - "in 200 generated sessions with edits and branches, the index has the violations, events and traces of a fresh replay" \

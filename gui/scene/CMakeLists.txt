@@ -27,6 +27,8 @@ orrery_library(scene SOURCES
   debugger/log_verdicts.cc debugger/record_notes.cc debugger/range_rows.cc debugger/single_key_map.cc
   comparisons/comparison.cc comparisons/comparison_text.cc comparisons/log_comparisons.cc comparisons/store_comparisons.cc
   comparisons/watch_comparisons.cc
+  base/fitting.cc debugger/view_footer.cc debugger/log_marks.cc debugger/rotation_inset.cc debugger/stream_buffers.cc
+  queries/watch_knowledge.cc
   source/code_view.cc source/counterexample_view.cc source/rule_list_view.cc source/source_workspace.cc
   source/calls_view.cc source/code_heading.cc source/values_view.cc source/line_navigator.cc
   queries/last_change.cc source/line_stepper.cc source/function_call_view.cc

@@ -1,7 +1,9 @@
 #include "gui/session/main_event.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
+#include <string_view>
 #include <utility>
 
 #include "narration/change_log.h"
@@ -15,13 +17,22 @@ enum class Importance : std::uint8_t {
   Landmark,
   Setback,  // a leader loses its quorum, or an election fails
   NewLeader,
+  Repair,  // a fault that has ended
+  Loss,    // of a lease's keys
   Result,  // of the user's request, or a fault that was waiting for its moment
   Victim,  // which the requests that cause it say nothing of
+  Harm,    // a client or a member has lost something for good
   Panic,
 };
 
+constexpr auto kHarmfulMarks =
+    std::to_array<std::string_view>({"gives-up-lease", "finds-lease-gone", "watch-lost-past",
+                                     "old-watch-missed", "out-of-space", "found-corrupt"});
+
 Importance importance_of(const narration::Landmark& mark) {
   if (mark.kind == "panics" || mark.kind == "cannot-start") return Importance::Panic;
+  if (std::ranges::contains(kHarmfulMarks, mark.kind)) return Importance::Harm;
+  if (mark.kind == "lease-over") return Importance::Loss;
   const bool is_elected = mark.kind == "leads" || mark.kind == "two-lead" ||
                           mark.kind == "program-leads" || mark.kind == "program-leads-too";
   if (is_elected) return Importance::NewLeader;
@@ -38,8 +49,11 @@ std::size_t main_event(const narration::BranchSummary& summary, std::size_t from
   for (const narration::Landmark& mark : summary.landmarks()) {
     if (!is_snapshot(mark)) offer(importance_of(mark), mark.position);
   }
-  for (const narration::Landmark& fault : summary.faults())
-    offer(std::max(importance_of(fault), Importance::Result), fault.position);
+  for (const narration::Landmark& fault : summary.faults()) {
+    const bool is_repair = fault.tone == narration::Tone::Safe;
+    offer(std::max(importance_of(fault), is_repair ? Importance::Repair : Importance::Result),
+          fault.position);
+  }
   for (const narration::Bar& call : summary.calls()) {
     const bool is_awaited = call.from > from || call.tone == narration::Tone::Lost;
     offer(is_awaited ? Importance::Result : Importance::Setback, call.to);

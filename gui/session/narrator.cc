@@ -4,6 +4,8 @@
 
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/comparisons/comparison.h"
+#include "gui/scene/queries/watch_knowledge.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
 #include "gui/session/explainer.h"
@@ -167,6 +169,13 @@ bool has_later_call(const sim::World& then, const sim::World& now,
   return last_call(now) > last_call(then);
 }
 
+// The gravest harm that `after` has and `before` has not; empty if there is none.
+std::string harm_to_a_client(const sim::World& before, const sim::World& after) {
+  const std::string harm = result::harm_between(before, after).sentence;
+  return harm.empty() ? scene::describe_missed_writes(scene::new_missed_writes(before, after))
+                      : harm;
+}
+
 }  // namespace
 
 // What a client suffers is bigger news than an election. A lab's text decides for itself what the news is.
@@ -176,7 +185,7 @@ std::optional<CursorNarration> Narrator::narrate_client_harm() const {
       host_.branch_summary().ranks().size() < host_.position()) {
     return std::nullopt;
   }
-  std::string harm = result::harm_between(base_, host_.world()).sentence;
+  std::string harm = harm_to_a_client(base_, host_.world());
   auto step = static_cast<std::size_t>(base_.steps() + 1);
   std::size_t last = host_.position();
   // A lock may have one holder again by now.
@@ -191,7 +200,7 @@ std::optional<CursorNarration> Narrator::narrate_client_harm() const {
   sim::Timeline run = host_.timeline();
   while (step < last) {
     const std::size_t middle = step + (last - step) / 2;
-    if (result::harm_between(base_, run.world_at(middle)).sentence == harm) {
+    if (harm_to_a_client(base_, run.world_at(middle)) == harm) {
       last = middle;
     } else {
       step = middle + 1;
@@ -210,13 +219,14 @@ std::optional<CursorNarration> Narrator::narrate_client_harm() const {
   return out;
 }
 
-// Step stops at a change even if its step is a minor one, and the headline must then be about that step.
+// A view may show a change or a comparison of a minor step, and the headline must then be about that step.
 CursorNarration Narrator::narrate_step_alone() const {
   const bool is_at_minor_change =
       detail_ == scene::StepGranularity::Change &&
       host_.branch_summary().changes().has_change_at(host_.position()) &&
       host_.branch_summary().ranks()[host_.position() - 1] > narration::Rank::Story;
-  const bool is_exact = is_at_minor_change || stepped_view(detail_).has_value();
+  const bool is_exact = is_at_minor_change || stepped_view(detail_).has_value() ||
+                        scene::last_comparison(host_.timeline()) != nullptr;
   return narration_at_cursor(host_.timeline(), host_.branch_summary(),
                              is_exact ? narration::Rank::Quiet : limit_of(detail_));
 }

@@ -57,7 +57,7 @@ bool changes_view(const sim::World& before, const sim::Action& action, const sim
   if (!step.runs()) return (step.was == nullptr) != (step.is == nullptr);
   if (changes_view_of_member(step, shown.view)) return true;
   const auto comparison = scene::comparison_of_step(before, action, after);
-  if (!comparison || comparison->view != shown.view) return false;
+  if (!comparison || !comparison->is_drawn_by(shown.view)) return false;
   // A victim is tried again every 10 ms, and a failed try changes nothing.
   return comparison->held || !step.on_lane(server::LaneKind::SyncVictims) ||
          comparison->as<scene::ChannelRoom>() == nullptr;

@@ -24,7 +24,7 @@ class FontMeasurer : public scene::TextMeasurer {
 
  private:
   Theme theme_;
-  mutable std::array<std::optional<QFont>, scene::kFaces> fonts_;
+  mutable std::array<std::optional<QFont>, scene::kFaces> fonts_;  // of every style and size
 };
 
 // The measurer for this text size. It lives until the program exits.

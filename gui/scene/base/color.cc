@@ -43,11 +43,12 @@ constexpr std::array<ColorRow, kColors> kColorTable{{
     {0xff7a32b0, 0xffd2a8ff},  // CodeKeyword
     {0xff00695c, 0xff6fd6c2},  // CodeType
     {0xff8a4b00, 0xffe8bd7a},  // CodeLiteral
-    {0xff000000, 0xff000000},  // Black
+    {0xff2f353d, 0xff07090b},  // Black
+    {0xfff3f5f7, 0xffedf0f3},  // OnBlack
 }};
 
 // In the order of Face.
-constexpr std::array<Font, kFaces> kFaceTable{{
+constexpr std::array<Font, kNamedFaces> kFaceTable{{
     {13, 400},        // Normal
     {11, 400},        // Small
     {13, 700},        // Bold
@@ -77,8 +78,14 @@ std::uint32_t colour(Color color, Mode mode) {
   return mode == Mode::Light ? row.light : row.dark;
 }
 
+Face enlarged_face(Face face, std::size_t size) {
+  return static_cast<Face>(static_cast<std::size_t>(face) + size * kNamedFaces);
+}
+
 Font type_of(Face face) {
-  return kFaceTable[static_cast<std::size_t>(face)];
+  Font out = kFaceTable[static_cast<std::size_t>(face) % kNamedFaces];
+  out.pixels = out.pixels * kFacePercents[static_cast<std::size_t>(face) / kNamedFaces] / 100;
+  return out;
 }
 
 }  // namespace orrery::scene

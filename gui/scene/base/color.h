@@ -3,6 +3,7 @@
 //   from: Okabe and Ito, Color Universal Design
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 
@@ -43,9 +44,10 @@ enum class Color : std::uint8_t {
   CodeType,
   CodeLiteral,
   Black,  // in both themes, for the nodes of a red-black tree
+  OnBlack,
 };
 
-inline constexpr std::size_t kColors = static_cast<std::size_t>(Color::Black) + 1;
+inline constexpr std::size_t kColors = static_cast<std::size_t>(Color::OnBlack) + 1;
 inline constexpr std::uint64_t kTermColors = 8;
 
 // In Raft views, a pale tint shows the term, whose number is always printed too.
@@ -85,7 +87,15 @@ enum class Face : std::uint8_t {
   MonoStrong,
 };
 
-inline constexpr std::size_t kFaces = static_cast<std::size_t>(Face::MonoStrong) + 1;
+// Each of these styles comes in several sizes, so that a view can be scaled to its panel (fitting.h). The larger
+// faces have no names, and follow the named ones.
+inline constexpr std::size_t kNamedFaces = static_cast<std::size_t>(Face::MonoStrong) + 1;
+inline constexpr std::array kFacePercents{100, 110, 120, 130, 140, 150, 160, 180, 200};
+inline constexpr std::size_t kFaces = kNamedFaces * kFacePercents.size();
+static_assert(kFaces <= 256);
+
+// requires: `face` has a name, and `size` is an index into kFacePercents
+Face enlarged_face(Face face, std::size_t size);
 
 // Inter, else DejaVu Sans; or DejaVu Sans Mono.
 struct Font {

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
@@ -175,8 +176,16 @@ std::vector<std::size_t> items_showing(const Picture& picture, const NamedItem& 
 
 Picture with_marks(Picture picture, const Scene& scene) {
   std::set<std::size_t> marked;
-  for (const NamedItem& named : scene.evidence.items) {
-    for (const std::size_t at : items_showing(picture, named, scene.evidence)) marked.insert(at);
+  const narration::Evidence& evidence = scene.evidence;
+  for (const NamedItem& named : evidence.items)
+    marked.insert_range(items_showing(picture, named, evidence));
+  // The entries that a crash has cost one member are not the other members' copies.
+  if (evidence.members() == std::vector{evidence.subject} &&
+      sim::find_running(scene.now, evidence.subject) == nullptr) {
+    std::erase_if(marked, [&](std::size_t at) {
+      const Ref& ref = picture.items[at].ref;
+      return ref.kind == Ref::Kind::Entry && ref.member != evidence.subject;
+    });
   }
   // A mark moves with its item, and does not travel to another one.
   std::multiset<std::string> names;
@@ -189,7 +198,7 @@ Picture with_marks(Picture picture, const Scene& scene) {
                                   item.ref.member, item.ref.number, item.ref.text);
     picture.begin({.name = text("{} {}", name, names.count(name)), .quiet = true});
     names.insert(name);
-    draw_mark(picture, item, scene.metrics.percent / 100.0);
+    draw_mark(picture, item, std::max(scene.metrics.percent, picture.framing.text_percent) / 100.0);
   }
   return picture;
 }

@@ -26,14 +26,14 @@ struct TreeFraming {
 struct Framing {
   // It is valid only for this panel, text size and member.
   Size panel = {};
-  int text_percent = 0;
+  int text_percent = 0;  // after the view was scaled to its panel (fitting.h)
   std::uint32_t member = 0;
 
   std::int64_t slots = 0;  // how many columns fit, which is the zoom; 0 if the view has no columns
   double label_width = 0;  // left of the columns
   std::vector<std::int64_t> columns = {};  // their log indexes or revisions, ascending
   std::vector<std::string> keys = {};      // of the rows
-  bool shows_compaction = false;
+  bool has_band = false;  // below the rows: a compaction's batches, or a stream's buffers
   TreeFraming tree = {};
 
   friend bool operator==(const Framing&, const Framing&) = default;

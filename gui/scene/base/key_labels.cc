@@ -55,7 +55,7 @@ class Shortener {
       : space_(space), ellipsis_(space.measurer.width(kEllipsis, space.face)) {}
 
   std::string middle(std::string_view text, double width) {
-    if (head(text, width).size() == text.size()) return std::string(text);
+    if (fits(text, width)) return std::string(text);
     if (std::string whole = by_segments(text, width, text.size()); !whole.empty()) return whole;
     const std::string_view start = head(text, (width - ellipsis_) * 0.45);
     const std::string_view end = tail(text, width - ellipsis_ - measure(start));
@@ -100,7 +100,7 @@ class Shortener {
 
   // The start of the text, or else of the field in which byte `at` lies.
   std::string from_field(std::string_view text, std::size_t at) {
-    if (head(text, space_.width).size() == text.size()) return std::string(text);
+    if (fits(text, space_.width)) return std::string(text);
     const std::string_view start = head(text, space_.width - ellipsis_);
     if (at < start.size() || at >= text.size()) return std::string(start).append(kEllipsis);
     const std::size_t separator = text.substr(0, at).find_last_of(",; &/{");
@@ -120,6 +120,13 @@ class Shortener {
   }
 
  private:
+  // The characters' widths add up to a little more than the text's, so a close call is measured whole.
+  bool fits(std::string_view text, double width) {
+    if (head(text, width).size() == text.size()) return true;
+    return head(text, 1.2 * width).size() == text.size() &&
+           space_.measurer.width(text, space_.face) <= width;
+  }
+
   // Leaves out whole directories of a path. It keeps the last segment, the one in which byte `at` lies, and as many
   // before the last as fit. Returns nothing if even those two do not fit.
   std::string by_segments(std::string_view text, double width, std::size_t at) {
@@ -316,8 +323,9 @@ std::string range_label(const Interval& range, BytesView prefix) {
   // A directory that both bounds share is written once.
   const std::size_t common =
       std::min({common_length(begin, end), begin.size() - 1, end.size() - 1});
-  const std::string directory =
-      begin.substr(0, std::string_view(begin).substr(0, common).rfind('/') + 1);
+  std::string directory = begin.substr(0, std::string_view(begin).substr(0, common).rfind('/') + 1);
+  // A slash alone would read as part of the bracket.
+  if (directory.size() == 1) directory.clear();
   end.erase(0, directory.size());
   return text("{}[{}, {})", directory, begin.substr(directory.size()),
               !range.end.empty() && end == "end" ? "\"end\"" : end);

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/changes/change_text.h"
 
 namespace orrery::scene {
 namespace {
@@ -68,12 +67,9 @@ void draw_curved_arrow(Canvas& canvas, Point from, Point control, Point to) {
                         .angle = last.turn()});
 }
 
-void add_change_description(Picture& picture, const Scene& scene, ChangeView view) {
-  const ShownChanges changes = shown_changes(scene, view);
-  if (changes.empty() || picture.is_empty()) return;
-  const auto [title, detail] = describe_change(*main_change(changes), changes);
-  picture.item({.area = Rect(0, picture.size.height() - 1, picture.size.width(), 1),
-                .name = detail.empty() ? title : title + " " + detail});
+void draw_check_badge(Canvas& canvas, Point centre) {
+  canvas.picture().circle(centre, canvas.px(6.5), Color::Accent, Color::Card);
+  canvas.picture().icon(Icon::Check, centre, canvas.px(8), Color::OnAccent, canvas.px(1.6));
 }
 
 }  // namespace orrery::scene

@@ -1,5 +1,5 @@
-// Draws the marks that stand for a change in every view: a labeled tag, the ghost of what was removed, an arrow from an
-// item's old place to its new one, and the sentences for screen readers.
+// Draws the marks that stand for a change in every view: a labeled tag, the ghost of what was removed, and an arrow
+// from an item's old place to its new one.
 #pragma once
 
 #include <string>
@@ -19,12 +19,12 @@ void draw_tag(Canvas& canvas, const Rect& at, const std::string& label, Color co
 Rect draw_tag_near(Canvas& canvas, const Rect& line, double x,
                    const std::vector<std::string>& labels, Color color);
 
+// A small disc with a check mark, for the corner of what counts or matches.
+void draw_check_badge(Canvas& canvas, Point centre);
+
 // Strikes out the text that was written last.
 void strike_last_text(Canvas& canvas);
 // A quadratic curve that bends toward `control`.
 void draw_curved_arrow(Canvas& canvas, Point from, Point control, Point to);
-
-// Adds the sentences about the view's main change to the picture's text form. On screen, the headline has them.
-void add_change_description(Picture& picture, const Scene& scene, ChangeView view);
 
 }  // namespace orrery::scene

@@ -110,6 +110,16 @@ std::optional<Nanos> time_in_old_group(const Scene& scene, const StateChange& mo
   return found == recent.rend() ? std::nullopt : std::optional(Nanos(move.when - found->when));
 }
 
+// A write makes its victims before the store's revision rises.
+bool has_watcher_moved_since(const Scene& scene, std::int64_t revision) {
+  return std::ranges::any_of(
+      recent_changes(scene, ChangeTopic::Group, scene.now.steps()), [&](const StateChange& one) {
+        const auto* moved = one.as<narration::WatcherMoved>();
+        return one.member == scene.member &&
+               std::max(moved->store_revision, moved->min_revision - 1) >= revision;
+      });
+}
+
 const StateChange* compaction_at(const Scene& scene, std::int64_t revision) {
   const auto recent = recent_changes(scene, ChangeTopic::Store, scene.now.steps());
   const auto found =

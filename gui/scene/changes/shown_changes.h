@@ -26,6 +26,9 @@ std::optional<watch::WatcherKey> changed_watcher(const narration::StateChange& c
 // How long the watcher had been in the group that it left, if it got there by a recent move.
 std::optional<Nanos> time_in_old_group(const Scene& scene, const narration::StateChange& move);
 
+// Whether a watcher of the shown member has changed its group since the write of this revision began.
+bool has_watcher_moved_since(const Scene& scene, std::int64_t revision);
+
 // The step at which the shown member began its compaction at this revision; null if it did not, or not recently.
 const narration::StateChange* compaction_at(const Scene& scene, std::int64_t revision);
 

@@ -245,9 +245,20 @@ class MoveRecorder {
                 step == RbStep::RedSibling ? "was red" : "had a red outer child");
   }
 
+  TreeFault fault_of(RbStep step, std::size_t down, std::size_t up) const {
+    if (step == RbStep::OuterChild)
+      return {range_at(down), range_at(*nodes_[up].children[down < up ? 1 : 0])};
+    if (step != RbStep::InnerChild && step != RbStep::NearNephew)
+      return {.top = range_at(down), .is_left_short = down < up};
+    const std::size_t top = *nodes_[down].place.parent;
+    if (step == RbStep::InnerChild) return {range_at(top), range_at(up)};
+    return {.top = range_at(top), .is_left_short = top < down};
+  }
+
   void rotate(RbStep step, std::size_t up) {
     const std::size_t down = *nodes_[up].place.parent;
     const TreeRotation rotation{range_at(down), range_at(up)};
+    TreeFault fault = fault_of(step, down, up);
     std::string aim = text("lifts {} above it", name(up));
     if (step == RbStep::InnerChild) aim = "first puts them in a line";
     if (step == RbStep::RedSibling) aim = "gives that side a black sibling";
@@ -255,6 +266,7 @@ class MoveRecorder {
     add(text("{}, so a {} rotation at {} {}.", rotation_reason(step, down, up),
              rotation.direction(), name(down), aim),
         {.rotations = {rotation}});
+    moves_.back().fault = std::move(fault);
   }
 
   std::string recoloring_reason(RbStep step, std::size_t top) {

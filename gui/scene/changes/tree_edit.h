@@ -37,11 +37,20 @@ struct TreeEdit {
   std::optional<Interval> parent_of_removed = {};
 };
 
+// What is wrong below a node, so that the tree has to rotate.
+struct TreeFault {
+  Interval top;
+  std::optional<Interval> red_child =
+      {};  // of a red child of `top`; unset if a side is a black node short
+  bool is_left_short = false;
+};
+
 struct TreeMove {
   std::string sentence;  // what happens, and why
   TreeEdit edit = {};
   std::optional<Interval> passed = {};  // by the descent, which changes nothing
   std::vector<Interval> named = {};     // by the sentence
+  std::optional<TreeFault> fault = {};  // of a rotation
 };
 
 struct ReplayedEdit {

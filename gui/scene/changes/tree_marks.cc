@@ -20,18 +20,21 @@ class TreeMarker {
 
   void draw() {
     if (edit_.removed.size() == 1) draw_ghost(edit_.removed.front());
-    for (const TreeRotation& rotation : edit_.rotations) draw_rotation(rotation);
+    const std::vector<TreeRotation> none;
+    const std::vector<TreeRotation>& rotations = tree_.has_inset ? none : edit_.rotations;
+    for (const TreeRotation& rotation : rotations) draw_rotation(rotation);
     for (const NodeEdit& node : edit_.nodes) {
       if (node.is_recolored) draw_recoloring(node);
     }
-    for (const TreeRotation& rotation : edit_.rotations) {
+    for (const TreeRotation& rotation : rotations) {
       if (rotation.up == edit_.rotations.back().up && &rotation != &edit_.rotations.back())
         continue;
       tag(rotation.up, {"was below " + name_of(rotation.down), "moved up"});
     }
     canvas_.picture().end_part();
     // The colors explain an edit, and play no part in a lookup.
-    if (!tree_.nodes.empty() && !(edit_.added.empty() && edit_.nodes.empty())) draw_legend();
+    const bool has_edit = !edit_.added.empty() || !edit_.nodes.empty();
+    if (!tree_.nodes.empty() && has_edit && !tree_.has_inset) draw_legend();
   }
 
  private:
@@ -68,15 +71,16 @@ class TreeMarker {
     if (box == nullptr) return;
     for (const std::string& label : labels) {
       const Size size(tag_size(canvas_, label).width(), px(15));
-      const double above = box->top() - size.height() - 0.5;
+      const double above = box->top() - size.height() - px(3.5);
+      const double below = box->bottom() + px(3.5);
       const double level = box->centre().y() - size.height() / 2;
       const double right = box->right() - size.width();
-      const auto at = take_first_free(size, {{box->right() + px(2), level},
+      const auto at = take_first_free(size, {{box->right() + px(5), level},
                                              {box->left() - size.width() - px(7), level},
                                              {box->left(), above},
                                              {right, above},
-                                             {box->left(), box->bottom() + 0.5},
-                                             {right, box->bottom() + 0.5}});
+                                             {box->left(), below},
+                                             {right, below}});
       if (!at) continue;
       canvas_.picture().begin(
           {.name = text("tag {} {}", range_label(range), label), .quiet = true});
@@ -169,8 +173,40 @@ std::string describe_node_edit(const TreeEdit& edit, const Interval& range) {
   return out;
 }
 
+void write_tree_box(Canvas& canvas, const Rect& at, const TreeNodeLook& look, Face face) {
+  const bool is_dark = !look.is_red && !look.is_faded;
+  const Color ink = is_dark ? Color::OnBlack : Color::Text;
+  Rect line = at.adjusted(canvas.px(4), 0, -canvas.px(4), 0);
+  if (at.height() >= canvas.px(kTallTreeBox) - 1e-6) {
+    line = Rect(line.left(), at.top() + canvas.px(2), line.width(), at.height() / 2 - canvas.px(2));
+    canvas.write(line, look.label, ink, face, Align::Centre);
+    canvas.write(line.translated(0, line.height()), look.detail, is_dark ? ink : Color::Muted,
+                 Face::Small, Align::Centre);
+  } else {
+    canvas.write(line, look.label, ink, face, Align::Centre);
+  }
+}
+
+// The shapes are the same in every state, so that one state can animate into another.
+void draw_tree_node(Canvas& canvas, const Rect& at, const TreeNodeLook& look) {
+  const double faded = look.is_red ? 0.45 : 0.13;
+  canvas.picture().add({.kind = Shape::Kind::Round,
+                        .at = at,
+                        .fill = look.is_red ? Color::RemovedTint : Color::Black,
+                        .dashed = look.is_faded,
+                        .radius = canvas.px(5),
+                        .alpha = look.is_faded ? faded : 1});
+  canvas.outline(at, Color::None, look.is_red ? Color::Bad : Color::Frame,
+                 look.is_red && !look.is_faded ? canvas.px(1.3) : 1, look.is_faded);
+  const double reach = canvas.px(2.2);
+  canvas.picture().round(at.adjusted(-reach, -reach, reach, reach), Color::None,
+                         look.ring > 0 ? Color::Accent : Color::None, canvas.px(look.ring),
+                         canvas.px(7));
+  write_tree_box(canvas, at, look, Face::MonoStrong);
+}
+
 void draw_color_dot(Canvas& canvas, Point centre, bool is_red) {
-  canvas.picture().circle(centre, canvas.px(4.5), is_red ? Color::Bad : Color::Black,
+  canvas.picture().circle(centre, canvas.px(4.5), is_red ? Color::RemovedTint : Color::Black,
                           is_red ? Color::Bad : Color::Muted);
 }
 

@@ -17,6 +17,22 @@ std::string describe_node_edit(const TreeEdit& edit, const Interval& range);
 // Null unless the node's color or max has changed.
 const NodeEdit* node_edit_of(const TreeEdit& edit, const Interval& range);
 
+struct TreeNodeLook {
+  std::string label;
+  std::string detail;  // in a second line, if the box is tall enough
+  bool is_red = false;
+  bool is_faded = false;
+  double ring = 0;  // the width of a blue ring around it, at a text size of 100 %
+};
+
+// The heights of a node's box with one line and with two, at a text size of 100 %.
+inline constexpr double kLowTreeBox = 18;
+inline constexpr double kTallTreeBox = 32;
+
+void draw_tree_node(Canvas& canvas, const Rect& at, const TreeNodeLook& look);
+// The one or two lines of a node or a fold.
+void write_tree_box(Canvas& canvas, const Rect& at, const TreeNodeLook& look, Face face);
+
 // In both themes a red dot is much lighter than a black one, so that hue is not the only sign.
 void draw_color_dot(Canvas& canvas, Point centre, bool is_red);
 
@@ -25,6 +41,7 @@ struct DrawnTree {
   std::map<Interval, Rect> nodes = {};  // those that have a box of their own
   std::vector<Rect> taken = {};         // all boxes and labels
   Bytes prefix = {};                    // that the labels leave out
+  bool has_inset = false;               // which shows the rotations
 };
 
 void draw_tree_marks(Canvas& canvas, const TreeEdit& edit, DrawnTree tree);

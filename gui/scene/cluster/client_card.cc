@@ -178,10 +178,16 @@ void add_watch(const sim::World& world, std::uint32_t no, const client::Watch& w
     return;
   }
   const std::string range = watched_range(watch.request.key, watch.request.range_end);
-  out.lines.push_back({.text = text("{} {}", has_ended(watch) ? "watched" : "watches", range),
-                       .is_strong = true,
-                       .watcher = ref,
-                       .shorter = {range}});
+  std::uint64_t open = 0;
+  for (const auto& [number, one] : sim::find_client(world, no)->watches())
+    open += one.program == 0 && !has_ended(one) ? 1U : 0U;
+  const std::string title = text("{} {}", has_ended(watch) ? "watched" : "watches", range);
+  const std::string count = text(" (1 of {})", open);
+  out.lines.push_back(
+      {.text = open > 1 ? title + count : title,
+       .is_strong = true,
+       .watcher = ref,
+       .shorter = open > 1 ? std::vector{range + count, range} : std::vector{range}});
   out.lines.push_back({.icon = icon,
                        .text = received_events_text(world, no, watch),
                        .watcher = ref,

@@ -24,6 +24,7 @@ struct CommitCount {
   Term leader_term = {};
   std::size_t copies = 0;  // as the leader's matchIndex values have it
   std::size_t voters = 0;
+  std::uint32_t learner = 0;  // that has acknowledged the entry too; 0 = none
 };
 
 struct LastEntries {
@@ -50,11 +51,21 @@ struct ConsistencyCheck {
 struct ReadConfirmations {
   std::size_t count = 0;
   std::size_t voters = 0;
+  Index read_index = {};  // the leader's commitIndex when the read arrived
 };
 
 struct ReadIndexWait {
   Index read_index = {};
   Index applied = {};
+};
+
+// The leader's log no longer has the entry that a follower needs.
+struct SnapshotNeed {
+  std::uint32_t leader = 0;
+  std::uint32_t follower = 0;
+  Index needed = {};
+  Index first = {};     // of the leader's log
+  Index snapshot = {};  // the last entry that it covers; 0 if none is on its way yet
 };
 
 // -- Revisions
@@ -96,6 +107,7 @@ struct WatcherStart {
 struct ChannelRoom {
   std::uint64_t used = 0;
   std::uint64_t slots = 0;
+  std::int64_t kept = 0;  // the first revision that the member now keeps for a retry; 0 = none
 };
 
 // `held` says that the watcher may catch up.
@@ -111,6 +123,15 @@ struct CatchUpState {
   std::int64_t store = 0;
 };
 
+// A round of catching up has read the history. Revisions draws the records, and Interval tree the round's own tree.
+struct CatchUpScan {
+  std::int64_t first = 0;
+  std::int64_t last = 0;
+  std::size_t watchers = 0;
+  std::size_t events = 0;  // for all of them
+  Blob key = {};           // of the first of those events
+};
+
 // -- Interval tree
 
 struct RangeLookupCount {
@@ -122,10 +143,10 @@ struct RangeLookupCount {
 };
 
 struct Comparison {
-  using Detail =
-      std::variant<CommitCount, LastEntries, SpentVote, ConsistencyCheck, ReadConfirmations,
-                   ReadIndexWait, ReadBound, RecordChoice, SurvivorCount, TxnCompare, WatcherStart,
-                   ChannelRoom, HistoryNeed, CatchUpState, RangeLookupCount>;
+  using Detail = std::variant<CommitCount, LastEntries, SpentVote, ConsistencyCheck,
+                              ReadConfirmations, ReadIndexWait, SnapshotNeed, ReadBound,
+                              RecordChoice, SurvivorCount, TxnCompare, WatcherStart, ChannelRoom,
+                              HistoryNeed, CatchUpState, CatchUpScan, RangeLookupCount>;
 
   Detail detail = {};
   ChangeView view = ChangeView::Logs;
@@ -141,6 +162,9 @@ struct Comparison {
   const Kind* as() const {
     return std::get_if<Kind>(&detail);
   }
+  bool is_drawn_by(ChangeView one) const {
+    return one == view || (one != ChangeView::Logs && as<CatchUpScan>() != nullptr);
+  }
 };
 
 // Nothing if the step compared nothing that a view draws. requires: `action` led from `before` to `after`
@@ -150,6 +174,13 @@ std::optional<Comparison> comparison_of_step(const sim::World& before, const sim
 // That of the step that led to the cursor; may be null. A caller that has the world before that step saves a seek.
 std::shared_ptr<const Comparison> last_comparison(const sim::Timeline& timeline,
                                                   const sim::World* before = nullptr);
+
+// What holds up a read or a follower, however long ago the step was that found it. Nothing if there is no such thing.
+std::optional<Comparison> standing_log_comparison(const sim::World& world);
+
+// What the tree's own search finds for the key, with the student's function if the world has one.
+Comparison lookup_comparison(const sim::World& world, const narration::WatchTree& tree,
+                             const Blob& key);
 
 // The scene's comparison if it is of this kind; otherwise null.
 template <class Kind>

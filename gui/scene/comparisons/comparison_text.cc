@@ -20,6 +20,12 @@ class ComparisonDescriber {
       : on_(comparison), member_(text("n{}", comparison.member)) {}
 
   std::string operator()(const CommitCount& one) const {
+    if (one.learner == 0) return count_of_voters(one);
+    return text("{} n{} is a learner, whose copy does not count.", count_of_voters(one),
+                one.learner);
+  }
+
+  std::string count_of_voters(const CommitCount& one) const {
     const std::string count = text("{} counts entry {} on {} of {} voters", member_,
                                    one.entry.index.value(), one.copies, one.voters);
     if (one.copies < majority_of(one.voters)) {
@@ -70,13 +76,22 @@ class ComparisonDescriber {
     return with_outcome(
         text("{} of {} voters {} confirmed that {} still leads, and a majority is {}.", one.count,
              one.voters, plural(one.count, "has", "have"), member_, majority_of(one.voters)),
-        on_.held ? "the read gets its index" : "the read waits");
+        text("the read {} {}", on_.held ? "gets its index," : "must wait for its index,",
+             one.read_index.value()));
   }
 
   std::string operator()(const ReadIndexWait& one) const {
     return with_outcome(text("The read index is {}, and {} has applied up to entry {}.",
                              one.read_index.value(), member_, one.applied.value()),
                         on_.held ? "the read goes on" : "the read waits");
+  }
+
+  std::string operator()(const SnapshotNeed& one) const {
+    const std::string gap = text("n{} needs entry {}, but n{}'s log starts at {}.", one.follower,
+                                 one.needed.value(), one.leader, one.first.value());
+    if (one.snapshot == Index(0)) return gap + " So only a snapshot can bring it up to date.";
+    return text("{} So {} {} a snapshot through entry {}.", gap, member_,
+                on_.member == one.leader ? "sends" : "replaces its log with", one.snapshot.value());
   }
 
   std::string operator()(const ReadBound& one) const {
@@ -118,9 +133,10 @@ class ComparisonDescriber {
   }
 
   std::string operator()(const ChannelRoom& one) const {
-    return with_outcome(
+    const std::string out = with_outcome(
         text("{}'s channel has {} of its {} slots in use.", on_.watcher_name, one.used, one.slots),
         on_.held ? "the response fits" : "the response does not fit");
+    return one.kept == 0 ? out : text("{} Revision {} is kept for a retry.", out, one.kept);
   }
 
   std::string operator()(const HistoryNeed& one) const {
@@ -134,6 +150,19 @@ class ComparisonDescriber {
     return with_outcome(text("{} needs revision {} next, and the store is at {}.", on_.watcher_name,
                              one.needed, one.store),
                         on_.held ? "it is synced" : "it is unsynced, and must catch up");
+  }
+
+  std::string operator()(const CatchUpScan& one) const {
+    const std::string span = one.first == one.last
+                                 ? text("revision {}", one.first)
+                                 : text("revisions {} to {}", one.first, one.last);
+    return text(
+        "The catch-up reads every record of {}, and keeps those of the watched keys. So {} {}.",
+        span,
+        one.watchers == 1
+            ? on_.watcher_name + " is owed"
+            : text("{} and {} are owed", on_.watcher_name, counted(one.watchers - 1, "other")),
+        counted(one.events, "event"));
   }
 
   std::string operator()(const RangeLookupCount& one) const {

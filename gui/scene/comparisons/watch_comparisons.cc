@@ -4,6 +4,7 @@
 
 #include "gui/scene/changes/tree_nodes.h"
 #include "gui/scene/comparisons/comparing_step.h"
+#include "gui/scene/queries/watch_knowledge.h"
 #include "narration/watcher_owners.h"
 #include "sim/student_function.h"
 
@@ -60,12 +61,26 @@ std::optional<Comparison> find_history_need(const ComparingStep& step) {
 std::optional<Comparison> comparison_of_send(const ComparingStep& step, watch::WatcherKey who) {
   const GuardRecord* room = step.last_with("channel.slots()");
   if (room == nullptr || step.is->watches.find(who) == nullptr) return std::nullopt;
+  const std::vector<std::int64_t> kept = held_revisions(*step.is, who);
   const ChannelRoom slots{unsigned_operand(*room, "channel.used()"),
-                          unsigned_operand(*room, "channel.slots()")};
+                          unsigned_operand(*room, "channel.slots()"),
+                          room->held || kept.empty() ? 0 : kept.front()};
   return comparison_of_watcher(step, who, slots, room->held, room);
 }
 
+std::optional<Comparison> find_scan(const ComparingStep& step) {
+  const watch::SyncRound& round = step.is->sync.round;
+  if (round.sends.empty() || !round.wants_scan()) return std::nullopt;
+  CatchUpScan scan{round.min_revision, round.current_revision, round.sends.size()};
+  for (const watch::PendingSend& send : round.sends) {
+    if (scan.events == 0 && !send.events->empty()) scan.key = send.events->front().kv.key;
+    scan.events += send.events->size();
+  }
+  return comparison_of_watcher(step, round.sends.front().who, std::move(scan), true, nullptr);
+}
+
 std::optional<Comparison> find_in_sync_round(const ComparingStep& step) {
+  if (step.was->sync.phase == server::SyncLane::Phase::Scan) return find_scan(step);
   if (step.was->sync.phase != server::SyncLane::Phase::Send) return find_history_need(step);
   const watch::SyncRound& round = step.was->sync.round;
   const watch::WatcherKey who =
@@ -99,15 +114,22 @@ std::optional<Comparison> find_in_victim_round(const ComparingStep& step) {
   return out;
 }
 
-// The tree's own search makes the decisions again, with the student's function if there is one.
 std::optional<Comparison> find_range_lookup(const ComparingStep& step) {
   const RangeTree& tree = step.was->watches.synced().ranges();
   const Sequence<mvccpb::KeyValue>& changes = step.was->apply.cursor.txn.changes;
   if (tree.empty() || changes.empty()) return std::nullopt;
-  const sim::FunctionScope with_student_function(step.before);
-  const std::vector<RangeTree::Look> looks = tree.looks_of_stab(changes.front().key);
+  Comparison out = lookup_comparison(step.before, tree, changes.front().key);
+  out.member = step.member;
+  return out;
+}
+
+}  // namespace
+
+Comparison lookup_comparison(const sim::World& world, const RangeTree& tree, const Blob& key) {
+  const sim::FunctionScope with_student_function(world);
+  const std::vector<RangeTree::Look> looks = tree.looks_of_stab(key);
   RangeLookupCount count{
-      .key = changes.front().key,
+      .key = key,
       .ranges = tree.size(),
       .visited = looks.size(),
       .matches = static_cast<std::size_t>(std::ranges::count(looks, true, &RangeTree::Look::hit))};
@@ -118,10 +140,8 @@ std::optional<Comparison> find_range_lookup(const ComparingStep& step) {
     if (!before_end(count.key, node.place.largest_end)) count.pruned = node.entry->range;
   }
   const bool has_match = count.matches > 0;
-  return step.comparison(ChangeView::Tree, std::move(count), has_match, nullptr);
+  return {.detail = std::move(count), .view = ChangeView::Tree, .held = has_match};
 }
-
-}  // namespace
 
 std::optional<Comparison> find_watch_comparison(const ComparingStep& step) {
   using server::LaneKind;

@@ -202,7 +202,7 @@ std::optional<CompactionProgress> compaction_progress(const Scene& scene,
   const bool is_news =
       (out.origin && !has_finished(scene.running_before(scene.member), *out.origin, revision)) ||
       (begun != nullptr &&
-       (begun->position == scene.evidence.step || (held != nullptr && held->shows_compaction)));
+       (begun->position == scene.evidence.step || (held != nullptr && held->has_band)));
   if (out.is_finished && !is_news) return std::nullopt;
   out.left = count_old_records(backend, revision);
   if (begun == nullptr) {

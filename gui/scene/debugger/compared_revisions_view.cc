@@ -8,8 +8,10 @@
 
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/base/fitting.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/changes/shown_changes.h"
+#include "gui/scene/debugger/revision_axis.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_release.h"
@@ -55,13 +57,14 @@ class ComparedRevisionsPainter {
 
   Picture draw() {
     canvas_.forbid_zoom();
-    const bool has_footer = canvas_.height() >= px(150);
+    ViewRoom room(canvas_.height() - px(kComparedHeader + 12 + 4 * kTightComparedRow));
+    const bool has_footer = room.take(px(kComparedFooter));
     const double bottom = canvas_.height() - px(has_footer ? kComparedFooter : 0) - px(4);
     const double half = std::max(px(kTightComparedRow), (bottom - px(kComparedHeader + 8)) / 2);
-    member_width_ = px(canvas_.width() < px(440) ? 62 : 104);
-    const double room = canvas_.width() * 0.7 - member_width_;
+    member_width_ = std::clamp(canvas_.width() / 5, px(62), px(104));
+    const double wide = canvas_.width() * 0.7 - member_width_;
     const auto max_columns =
-        static_cast<std::size_t>(std::max(2.0, room / px(kLeastComparedColumn)));
+        static_cast<std::size_t>(std::max(2.0, wide / px(kLeastComparedColumn)));
     choose_keys(static_cast<std::size_t>(half / px(kTightComparedRow)), max_columns);
     const double rows = std::max(1.0, static_cast<double>(keys_.size()));
     pitch_ = std::min(px(kRoomyComparedRow), half / rows);
@@ -149,6 +152,7 @@ class ComparedRevisionsPainter {
   }
 
   void draw_header() {
+    draw_axis_title(canvas_, Rect(px(12), px(3), left_ - px(18), px(20)), {});
     for (const std::int64_t revision : columns_) {
       canvas_.write(Rect(x_of(revision), px(3), step_, px(20)), std::to_string(revision),
                     Color::Muted, Face::Dense, Align::Centre);
@@ -197,13 +201,15 @@ class ComparedRevisionsPainter {
     if (!own) return draw_missing(side, key, line, {.name = name, .ref = ref});
     const bool survives = own->value && other && !other->value;
     const Rect cell(x_of(own->revision) + px(2), line.top(), step_ - px(4), high);
-    const std::string value =
-        own->value ? "= " + key_text(own->value->view().substr(0, kComparedValueBytes)) : "deleted";
+    const std::string stored =
+        own->value ? key_text(own->value->view().substr(0, kComparedValueBytes)) : "";
+    const std::string value = own->value ? "= " + stored : "deleted";
+    const std::string drawn = own->value && !own->value->empty() ? text("\"{}\"", stored) : value;
     if (own->value) draw_lifeline(from_x(line, cell.right()), survives);
     const Color pen = own->value ? Color::Text : Color::Bad;
     canvas_.outline(cell, own->value ? Color::Card : Color::RemovedTint, pen, 1, false);
     canvas_.write(
-        cell, elide_middle(value, {*scene_.metrics.measurer, Face::SmallStrong, cell.width() - 2}),
+        cell, elide_middle(drawn, {*scene_.metrics.measurer, Face::SmallStrong, cell.width() - 2}),
         pen, Face::SmallStrong, Align::Centre);
     canvas_.picture().item(
         {.area = cell,

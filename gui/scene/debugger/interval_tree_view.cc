@@ -12,11 +12,15 @@
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
+#include "gui/scene/changes/change_marks.h"
 #include "gui/scene/changes/shown_changes.h"
 #include "gui/scene/changes/tree_marks.h"
+#include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/range_rows.h"
+#include "gui/scene/debugger/rotation_inset.h"
 #include "gui/scene/debugger/single_key_map.h"
+#include "gui/scene/debugger/view_footer.h"
 #include "gui/scene/debugger/watcher_list.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/member_status.h"
@@ -27,15 +31,22 @@ namespace {
 
 // Lengths are in pixels at a text size of 100 %.
 constexpr double kTreeBoxWidth = 136;
+constexpr double kNaturalTreeBox = 96;
+constexpr double kNarrowTreeBox = 80;  // has room for "start > key"
+constexpr double kNarrowestTreeBox = 60;
 constexpr double kTreeBoxGap = 10;
 constexpr double kTreeLevelGap = 17;  // has room for the count of a hidden path
 constexpr double kWholeTreeGap = 6;
-constexpr double kNarrowTreeBox = 80;  // has room for "start > key"
-constexpr double kNarrowestTreeBox = 60;
+constexpr double kNaturalTreeLevel = 52;
 constexpr double kMoveLine = 17;
-constexpr double kTreeFooter = 25;
+constexpr double kTreeTitle = 20;
 constexpr double kSingleKeyMap = 150;
+constexpr double kSingleKeyBand = 54;
+constexpr double kRowsBeside = 320;
+constexpr std::size_t kLevelsBeforeCaption = 5;
+constexpr std::size_t kListedRanges = 10;
 constexpr std::size_t kCandidateNodes = 160;
+constexpr std::size_t kSmallTree = 20;  // nodes; a larger one is folded in any panel
 constexpr std::size_t kNamedWatchers = 3;
 constexpr std::size_t kPathDots = 4;
 
@@ -51,6 +62,13 @@ struct SkipReason {
   std::string briefest;
 
   bool empty() const { return whole.empty(); }
+};
+
+// The room that the tree leaves to what stands around it.
+struct TreeMargins {
+  double inset = 0;   // at the left
+  double beside = 0;  // at the right, for the rows of ranges
+  double below = 0;   // for the rows of ranges, or the map of single keys
 };
 
 // How much of the tree a layout shows, in ascending order.
@@ -78,61 +96,60 @@ class TreePainter {
   explicit TreePainter(const Scene& scene)
       : scene_(scene),
         canvas_(scene),
+        footer_(canvas_),
         links_(link_selection(scene)),
         owners_(scene.now, scene.member) {}
 
-  bool has_single_keys() const {
-    std::uint64_t in_tree = 0;
-    for (const TreeNode& node : nodes_) in_tree += node.entry->value.size();
-    return lookup_.group->size() > in_tree;
-  }
-
-  // The rows of ranges go below the tree in a tall panel, and beside it in a wide one.
-  bool has_rows_below() const { return !nodes_.empty() && canvas_.height() >= px(340); }
-  bool has_rows_beside() const {
-    return !nodes_.empty() && !has_rows_below() && canvas_.width() >= px(700);
-  }
-
-  // The height of what lies below the tree: the rows, and the map of single keys.
-  double axis_height() const {
-    if (has_rows_below()) return std::min(canvas_.height() * 0.44, px(330));
-    if (!has_single_keys()) return 0;
-    if (nodes_.size() <= 3) return px(canvas_.height() >= px(nodes_.empty() ? 160 : 200) ? 54 : 0);
-    return px(canvas_.height() >= px(canvas_.width() >= px(700) ? 230 : 340) ? 54 : 0);
+  // requires: the member is running
+  NaturalSize natural_size() {
+    find_subject();
+    if (nodes_.empty()) return {};
+    choose_root();
+    const std::vector<std::size_t> all = counting(nodes_.size(), std::size_t{0});
+    const double rest =
+        px(kTreeTitle + kCaptionBand + kToolsLine + 8 + (has_single_keys() ? kSingleKeyBand : 0));
+    const auto size_with = [&](double box, double level) {
+      const FoldedTree tree =
+          fold_tree(nodes_, whole_root_, all,
+                    {std::max(px(box), narrowest_box(all)) + px(kTreeBoxGap), 1e9, nodes_.size()});
+      return Size(tree.width + px(12), rest + px(level) * static_cast<double>(tree.levels));
+    };
+    const Size tight = size_with(kNarrowTreeBox, kTallTreeBox + kWholeTreeGap);
+    const Size plain = size_with(kNaturalTreeBox, kNaturalTreeLevel);
+    if (!inset_) return {{{plain.width(), plain.height() + rows_height()}, plain, tight}, tight};
+    const Size inset = inset_->natural_size(canvas_);
+    const Size both(tight.width() + inset.width(), std::max(plain.height(), rest + inset.height()));
+    return {{both, plain, tight},
+            both.width() <= canvas_.width() && both.height() <= canvas_.height() ? both : tight};
   }
 
   Picture draw() {
-    double footer = canvas_.height() - px(kTreeFooter);
-    if (sim::find_running(scene_.now, scene_.member) == nullptr) return draw_down(footer);
+    if (sim::find_running(scene_.now, scene_.member) == nullptr) return draw_down();
     if (members_with_watchers(scene_.now).empty() && members_with_watchers(scene_.before).empty()) {
       return draw_empty_view(scene_, "No watcher watches a range.",
                              "This tree holds prefix and range watches.", "");
     }
-    lookup_ = find_lookup(scene_, links_);
-    nodes_ = flatten(*lookup_.tree);
-    find_edit();
+    find_subject();
     if (move_) return draw_move();
-    if (scene_.view.move && moves_.empty() && !lookup_.path.empty()) footer = begin_walk();
-    const double axis = lay_out_above_axis(footer);
+    hand_out_height();
+    if (scene_.view.move && moves_.empty() && !lookup_.path.empty()) bottom_ = begin_walk();
+    lay_out_tree();
     // The layout is that of the whole lookup, so that the tree holds still during the walk.
     for (std::size_t i = walked_.value_or(lookup_.path.size()); i < lookup_.path.size(); ++i)
       lookup_.looks.erase(lookup_.path[i]);
-    const Rect area = tree_area(footer - axis);
+    const Rect area = tree_area();
     if (nodes_.empty()) {
+      canvas_.picture().begin({.name = "empty state", .quiet = true});
       canvas_.empty_state(
           area, text("No {} watcher on n{} watches a range.", group_name(), scene_.member),
           "This tree holds prefix and range watches. Single keys go into a map.");
+      canvas_.picture().end_part();
     } else {
       draw_tree(area);
     }
-    if (has_rows_beside()) {
-      const Rect beside = from_x(area, area.right() + px(8)).adjusted(0, px(4), 0, -px(2));
-      draw_rows(Rect(beside.top_left(), Point(canvas_.width() - px(8), beside.bottom())));
-    }
-    if (axis > 0) canvas_.rule(area.bottom());
-    if (axis > 0) draw_lower_part(canvas_.line_at(area.bottom() + px(4), axis - px(6)));
+    draw_surroundings(area);
     if (walked_) return canvas_.finish(text("node {} of {}", *walked_, lookup_.path.size()));
-    draw_footer(canvas_.line_at(footer + px(1), px(22)));
+    draw_footer();
     return canvas_.finish(subtitle());
   }
 
@@ -143,8 +160,68 @@ class TreePainter {
   const Interval& range_of(std::size_t node) const { return nodes_[node].entry->range; }
   std::size_t size_of(std::size_t node) const { return nodes_[node].end - nodes_[node].first; }
 
-  Rect tree_area(double height) const {
-    return {px(6), 0, canvas_.width() * (has_rows_beside() && !move_ ? 0.54 : 1) - px(12), height};
+  bool has_inset() const { return inset_ && margins_.inset > 0; }
+
+  bool has_single_keys() const {
+    std::uint64_t in_tree = 0;
+    for (const TreeNode& node : nodes_) in_tree += node.entry->value.size();
+    return lookup_.group->size() > in_tree;
+  }
+
+  double rows_height() const {
+    return range_rows_height(canvas_, std::min(nodes_.size(), kListedRanges)) + px(8);
+  }
+
+  // The rings around the nodes need a little room.
+  Rect tree_area() const {
+    return {Point(px(6) + margins_.inset, std::max(top_, px(2))),
+            Point(canvas_.width() - px(6) - margins_.beside, bottom_ - margins_.below)};
+  }
+
+  void find_subject() {
+    lookup_ = find_lookup(scene_, links_);
+    nodes_ = flatten(*lookup_.tree);
+    if (lookup_.source != TreeLookup::Source::Scan) find_edit();
+  }
+
+  // The tree's levels come first, then the caption and the title, and then what stands around the tree.
+  void hand_out_height() {
+    std::size_t levels = 2;
+    for (const TreeNode& node : nodes_)
+      levels = std::max<std::size_t>(levels, node.place.depth + 1);
+    ViewRoom room(canvas_.height() - px(5));
+    footer_.take_tools(room);
+    const double level =
+        kTallTreeBox + (nodes_.size() < kSmallTree ? kWholeTreeGap : kTreeLevelGap);
+    room.need(px(level) * static_cast<double>(std::min(levels, kLevelsBeforeCaption)));
+    if (has_single_keys() && room.take(px(kSingleKeyBand))) spare_below_ = px(kSingleKeyBand);
+    footer_.take_caption(room);
+    const Framing* held = scene_.held_framing();
+    const bool has_two_trees = inset_ || (held != nullptr && held->label_width > 0);
+    if (has_two_trees && room.take(px(kTreeTitle))) top_ = px(kTreeTitle);
+    bottom_ = footer_.top();
+    const double more = std::max(0.0, rows_height() - spare_below_);
+    has_rows_below_ = !nodes_.empty() && room.take(more);
+    if (top_ == 0 && room.take(px(kTreeTitle))) top_ = px(kTreeTitle);
+    if (has_rows_below_) spare_below_ += more + std::min(room.left() / 3, more / 3);
+  }
+
+  // What may stand around the tree, the most telling first.
+  std::vector<TreeMargins> possible_margins() const {
+    std::vector<TreeMargins> out;
+    const double map = has_single_keys() && spare_below_ > 0 ? px(kSingleKeyBand) : 0;
+    if (inset_ && top_ > 0) {
+      const Size inset = inset_->natural_size(canvas_);
+      if (inset.height() <= bottom_ - top_ - map && inset.width() < canvas_.width() / 2)
+        out.push_back({.inset = inset.width(), .below = map});
+    }
+    if (has_rows_below_) out.push_back({.below = spare_below_});
+    const double beside = std::max(px(kRowsBeside), canvas_.width() * 0.44);
+    if (!nodes_.empty() && beside < canvas_.width() / 2)
+      out.push_back({.beside = beside, .below = map});
+    out.push_back({.below = map});
+    if (map > 0) out.emplace_back();
+    return out;
   }
 
   void find_edit() {
@@ -157,7 +234,11 @@ class TreePainter {
     ReplayedEdit replayed = replay_edit(before, *lookup_.tree);
     edit_ = std::move(replayed.whole);
     moves_ = std::move(replayed.moves);
-    if (moves_.empty() || !scene_.view.move) return;
+    if (moves_.empty()) return;
+    if (!scene_.view.move) {
+      if (!scene_.view.row) inset_ = RotationInset::of(before, *lookup_.tree, moves_);
+      return;
+    }
     move_ = std::min(*scene_.view.move, moves_.size());
     const bool adds = edit_.removed.empty();
     edit_name_ = text("{} {}", adds ? "adding" : "removing",
@@ -187,6 +268,7 @@ class TreePainter {
     const double top = std::max(px(24), bottom - px(kMoveLine) * static_cast<double>(most) - px(4));
     canvas_.rule(top);
     canvas_.picture().item({.area = canvas_.line_at(top, bottom - top), .name = sentences[shown]});
+    canvas_.picture().begin({.name = "caption", .quiet = true});
     line.translate(0, top + px(3));
     for (std::size_t i = 0; i < lines.size() && line.bottom() <= bottom; ++i) {
       canvas_.write(line, lines[i]);
@@ -199,11 +281,11 @@ class TreePainter {
     std::vector<std::string> sentences{
         text("This is the tree before {}. Step and Back go through its moves.", edit_name_)};
     for (const TreeMove& move : moves_) sentences.push_back(move.sentence);
-    const double top = draw_caption(sentences, *move_);
+    bottom_ = draw_caption(sentences, *move_);
     if (!nodes_.empty()) {
       choose_root();
-      choose_boxes(tree_area(top));
-      draw_tree(tree_area(top));
+      choose_boxes(tree_area());
+      draw_tree(tree_area());
     }
     return canvas_.finish(
         text("move {} of {}, {}", *move_, moves_.size(), truncate_text(edit_name_, 40)));
@@ -222,7 +304,8 @@ class TreePainter {
     return walked_ > 0U && lookup_.path[*walked_ - 1] == node;
   }
 
-  Picture draw_down(double footer) {
+  Picture draw_down() {
+    const double footer = canvas_.height() - px(kToolsLine + 1);
     canvas_.empty_state(
         Rect(0, 0, canvas_.width(), footer), text("n{} is down.", scene_.member),
         "The interval tree exists only in memory and starts empty after a restart.");
@@ -255,6 +338,12 @@ class TreePainter {
 
   bool is_visited(std::size_t node) const { return lookup_.looks.contains(node); }
 
+  std::string key_label() const {
+    const BytesView key = lookup_.key.view();
+    return key_text(
+        key.substr(key.size() > prefix_.size() && key.starts_with(prefix_) ? prefix_.size() : 0));
+  }
+
   // Why the search did not enter a subtree; empty if it did, or if it never reached the parent.
   SkipReason skip_reason(std::size_t node) const {
     const auto parent = nodes_[node].place.parent;
@@ -267,7 +356,8 @@ class TreePainter {
     const Blob& largest = nodes_[node].place.largest_end;
     if (before_end(lookup_.key, largest)) return {"not searched", "skipped", "skipped"};
     const std::string max = max_label(node, px(kTreeBoxWidth));
-    return {max + " \u2264 key, so skipped", max + " \u2264 key", "max \u2264 key"};
+    return {max + " \u2264 key, so skipped", text("{} \u2264 {}", max, key_label()),
+            "max \u2264 key"};
   }
 
   std::optional<std::size_t> node_of(const Interval& range) const {
@@ -396,7 +486,7 @@ class TreePainter {
   }
 
   bool fits_whole(const Rect& area, Size box) {
-    if (size_of(root_) >= kCandidateNodes / 8) return false;
+    if (size_of(root_) >= kSmallTree) return false;
     std::vector<std::size_t> all = counting(size_of(root_), nodes_[root_].first);
     std::ranges::stable_sort(all, {}, [&](std::size_t node) { return nodes_[node].place.depth; });
     lay_out(all, area, box, px(kWholeTreeGap));
@@ -418,54 +508,69 @@ class TreePainter {
   }
 
   // After a step that changed no node, the last layout stays if it shows all that the step is about.
-  bool keep_layout(double footer) {
+  bool keep_layout() {
     const Framing* held = scene_.held_framing();
     if (held == nullptr || held->tree.node_count != nodes_.size() || scene_.view.row ||
-        !lookup_.removed.empty())
+        !lookup_.removed.empty() || inset_)
       return false;
     const TreeFraming& tree = held->tree;
-    lay_out(tree.wanted, tree_area(footer - tree.axis), tree.box, tree.gap);
+    margins_ = {held->label_width, static_cast<double>(held->slots), tree.axis};
+    lay_out(tree.wanted, tree_area(), tree.box, tree.gap);
     bool out = true;
     add_notable_nodes(
         [&](std::optional<std::size_t> node) { out = out && (!node || is_unfolded(*node)); });
     return out;
   }
 
-  // Returns the height that is left below the tree.
-  double lay_out_above_axis(double footer) {
-    double axis = axis_height();
-    if (nodes_.empty()) return axis;
-    choose_root();
-    if (keep_layout(footer)) {
-      axis = scene_.held_framing()->tree.axis;
-    } else {
-      if (axis > 0 && needs_room_of_axis(footer, axis)) axis = 0;
-      choose_boxes(tree_area(footer - axis));
+  // Nothing stands around the tree at the price of a node that the tree alone would show.
+  void choose_margins() {
+    margins_ = {};
+    const TreeFit best = choose_boxes(tree_area());
+    for (const TreeMargins& one : possible_margins()) {
+      margins_ = {one.inset, std::floor(one.beside), one.below};
+      if (choose_boxes(tree_area()) >= best) return;
     }
-    framing_.axis = axis;
-    if (!scene_.view.row) canvas_.picture().framing.tree = framing_;
-    return axis;
+  }
+
+  void lay_out_tree() {
+    if (nodes_.empty()) {
+      margins_ = possible_margins().front();
+      return;
+    }
+    choose_root();
+    if (!keep_layout()) choose_margins();
+    if (scene_.view.row) return;
+    Framing& framing = canvas_.picture().framing;
+    framing.tree = framing_;
+    framing.tree.axis = margins_.below;
+    framing.label_width = margins_.inset;
+    framing.slots = static_cast<std::int64_t>(margins_.beside);
   }
 
   // Boxes shrink before a small tree is folded, and before a node that changed is.
   TreeFit choose_boxes(const Rect& area) {
+    const std::vector<std::size_t> wanted = candidates();
     const double natural =
-        std::clamp(area.width() / 4.6, px(kTreeBoxWidth - 26), px(kTreeBoxWidth + 50));
+        std::min(std::clamp(narrowest_box(wanted), px(kTreeBoxWidth - 26), px(kTreeBoxWidth + 50)),
+                 std::max(area.width() / 4.6, px(kTreeBoxWidth - 26)));
     const double wide =
         std::min(natural * scene_.view.zoom_factor(), area.width() / 2 - px(kTreeBoxGap));
-    const double high = px(area.height() >= px(104) && scene_.view.zoom > -2 ? 32 : 18);
-    const std::vector<std::size_t> wanted = candidates();
+    const bool is_tall =
+        area.height() >= px(2 * (kTallTreeBox + kTreeLevelGap) + 3) && scene_.view.zoom > -2;
+    const double high = px(is_tall ? kTallTreeBox : kLowTreeBox);
     const bool may_shrink =
-        scene_.view.zoom <= 0 && (wanted.size() < kCandidateNodes / 8 || !moves_.empty());
+        scene_.view.zoom <= 0 && (wanted.size() < kSmallTree || !moves_.empty());
     const double tight = may_shrink ? std::min(wide, narrowest_box(wanted)) : wide;
     const double narrow = std::clamp(px(kNarrowTreeBox), tight, wide);
-    for (const double width : {wide, (wide + narrow) / 2, narrow}) {
+    for (const double width : {wide, (wide + narrow) / 2, narrow, tight}) {
       if (fits_whole(area, {width, high})) return TreeFit::Whole;
     }
     // A folded tree needs longer edges, on which the counts of its hidden nodes lie.
-    lay_out(wanted, area, {wide, high}, px(kTreeLevelGap + (area.height() >= px(180) ? 12 : 0)));
+    const double gap =
+        std::clamp(area.height() / 4 - high, px(kTreeLevelGap), px(kTreeLevelGap + 12));
+    lay_out(wanted, area, {wide, high}, gap);
     if (shows_changed_nodes()) return TreeFit::Changes;
-    for (const double height : {high, px(18)}) {
+    for (const double height : {high, px(kLowTreeBox)}) {
       const Size box(std::min(tight, px(kTreeBoxWidth - 26)), height);
       if (!fits_whole(area, box)) lay_out(wanted, area, box, px(kTreeLevelGap));
       if (shows_changed_nodes())
@@ -474,21 +579,16 @@ class TreePainter {
     return TreeFit::HidesChanges;
   }
 
-  bool needs_room_of_axis(double footer, double axis) {
-    const TreeFit fit = choose_boxes(tree_area(footer - axis));
-    return fit < TreeFit::Changes && choose_boxes(tree_area(footer)) > fit;
-  }
-
   void draw_tree(const Rect& area) {
     // Spare room widens the boxes, up to what their labels can use, and spreads the levels.
     const double stretch = std::min(area.width() / layout_.width, 1.6);
-    box_.set_width((box_.width() + px(kTreeBoxGap)) * std::min(stretch, 1.35) - px(kTreeBoxGap));
+    box_.set_width((box_.width() + px(kTreeBoxGap)) * std::min(stretch, 1.15) - px(kTreeBoxGap));
     const auto used = static_cast<double>(layout_.levels);
     const double pitch = std::min((area.height() - px(3)) / used, box_.height() + px(52));
     const bool has_top_path = layout_.boxes.front().path_top != layout_.boxes.front().node;
-    const double top = (area.height() - pitch * (used - 1) - box_.height() +
-                        (has_top_path ? px(kTreeLevelGap - 3) : 0)) /
-                       2;
+    const double top = area.top() + (area.height() - pitch * (used - 1) - box_.height() +
+                                     (has_top_path ? px(kTreeLevelGap - 3) : 0)) /
+                                        2;
     for (const TreeBox& box : layout_.boxes) {
       const double x = area.centre().x() + (box.x - layout_.width / 2) * stretch;
       places_.emplace_back(
@@ -498,7 +598,7 @@ class TreePainter {
     const std::vector<std::string> labels = node_labels();
     for (std::size_t i = 0; i < places_.size(); ++i) {
       const TreeBox& box = layout_.boxes[i];
-      drawn_.taken.push_back(places_[i].adjusted(-px(4), 0, 0, 0));
+      drawn_.taken.push_back(places_[i].adjusted(-px(3), -px(3), px(3), px(3)));
       if (box.path_top != box.node) draw_hidden_path(box, places_[i]);
       begin(box.is_fold ? "fold" : "node", box.node);
       if (box.is_fold) draw_fold(box.node, places_[i]);
@@ -509,6 +609,7 @@ class TreePainter {
     }
     drawn_.area = area;
     drawn_.prefix = prefix_;
+    drawn_.has_inset = has_inset();
     draw_tree_marks(canvas_, edit_, drawn_);
   }
 
@@ -523,6 +624,7 @@ class TreePainter {
     for (const TreeBox& box : layout_.boxes) {
       if (!box.is_fold) ranges.push_back(range_of(box.node));
     }
+    if (has_inset()) ranges.append_range(inset_->ranges());
     // The labels of max lose the same prefix, so it must not be longer than theirs.
     for (const TreeBox& box : layout_.boxes) {
       const Blob& largest = nodes_[box.node].place.largest_end;
@@ -549,7 +651,7 @@ class TreePainter {
          .quiet = true});
     const double end = places_[i].top() - (box.path_top != box.node ? px(15) : 0);
     canvas_.picture().line({parent.centre().x(), parent.bottom()}, {places_[i].centre().x(), end},
-                           is_walked ? Color::Accent : Color::Wire, is_walked ? 2 : 1.4,
+                           is_walked ? Color::Accent : Color::Wire, px(is_walked ? 2 : 1.4),
                            has_lookup() && !is_walked);
   }
 
@@ -578,7 +680,7 @@ class TreePainter {
     const std::string label = canvas_.fitting({nodes + " folded", nodes, with_commas(count), ""},
                                               below.width() - dots - px(12), Face::Small);
     const double wide = dots + canvas_.text_width(label, Face::Small) + px(12);
-    const Rect at(below.centre().x() - wide / 2, below.top() - px(15.5), wide, px(14));
+    const Rect at(below.centre().x() - wide / 2, below.top() - px(16.5), wide, px(13));
     begin("path to", box.node);
     drawn_.taken.push_back(at);
     canvas_.picture().round(at, Color::Card, is_on_path(box.path_top) ? Color::Accent : Color::Wire,
@@ -598,19 +700,6 @@ class TreePainter {
          .view_action = text("row {}", box.path_top)});
   }
 
-  void write_box(const Rect& at, const std::string& first, Face face, Color ink,
-                 const std::string& second) {
-    if (at.height() < px(30)) {
-      canvas_.write(at.adjusted(px(6), 0, -px(2), 0), first, ink, face, Align::Centre);
-      return;
-    }
-    const Rect upper(at.left() + px(6), at.top() + px(2), at.width() - px(8),
-                     at.height() / 2 - px(2));
-    canvas_.write(upper, first, ink, face, Align::Centre);
-    canvas_.write(upper.translated(0, upper.height()), second, Color::Muted, Face::Small,
-                  Align::Centre);
-  }
-
   // etcd ends the prefix "pods/" at "pods0". Returns that prefix's range, if it gives the node its max.
   std::optional<Interval> directory_at_max(std::size_t node) const {
     const Blob& end = nodes_[node].place.largest_end;
@@ -625,12 +714,7 @@ class TreePainter {
   }
 
   std::string max_label(std::size_t node, double available_width) const {
-    const auto directory = directory_at_max(node);
-    const std::string end = directory ? range_label(*directory, prefix_)
-                                      : range_end_label(nodes_[node].place.largest_end, prefix_);
-    if (directory &&
-        canvas_.text_width("max: end of " + end, Face::Small) < available_width - px(9))
-      return "max: end of " + end;
+    const std::string end = range_end_label(nodes_[node].place.largest_end, prefix_);
     return "max " +
            elide_middle(end, {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
   }
@@ -651,7 +735,7 @@ class TreePainter {
       detail = short_reason(reason, at.width());
       outcome = "; " + reason.whole;
     } else if (is_on_path(node)) {
-      detail = visited;
+      detail = canvas_.fitting({visited, "searched"}, at.width() - px(9), Face::Small);
       outcome = "; " + visited;
     } else {
       detail = max_label(node, at.width());
@@ -659,10 +743,10 @@ class TreePainter {
     canvas_.outline(at, looks.matches > 0 ? kTouchedTint : Color::Faint,
                     is_on_path(node) ? Color::Accent : Color::None, 1, true);
     const std::string title = reason.empty() ? count : count + " skipped";
-    write_box(at,
-              canvas_.fitting({title, count, with_commas(size_of(node))}, at.width() - px(9),
-                              Face::SmallStrong),
-              Face::SmallStrong, Color::Text, detail);
+    const std::string label = canvas_.fitting({title, count, with_commas(size_of(node))},
+                                              at.width() - px(9), Face::SmallStrong);
+    write_tree_box(canvas_, at, {.label = label, .detail = detail, .is_faded = true},
+                   Face::SmallStrong);
     canvas_.picture().item(
         {.area = at,
          .name =
@@ -704,18 +788,14 @@ class TreePainter {
                     .text = watch::to_text(*referred)}};
   }
 
-  // A range that only gained or lost a watcher, or was turned by a rotation, has an outline and no tint.
-  Color node_fill(std::size_t node, const Highlight& highlight) const {
+  // A thick ring is for what the step is about, and a thin one for what it passed or turned.
+  double ring_of(std::size_t node) const {
     const bool is_new = edit_.added.size() == 1 && edit_.added.front() == range_of(node);
-    return matches(node) || highlight.related || is_new || (move_ && is_edited(node)) ? kTouchedTint
-                                                                                      : Color::Card;
-  }
-
-  Color node_pen(std::size_t node, Color fill) const {
-    const bool is_edit_alone = edit_.added.size() + edit_.removed.size() == 1;
-    return fill != Color::Card || is_on_path(node) || (is_edit_alone && is_edited(node))
-               ? Color::Accent
-               : Color::Wire;
+    if (matches(node) || highlight_of(node).related || is_new || is_walked_to(node) ||
+        (move_ && is_edited(node)))
+      return 2.4;
+    const bool is_edit_alone = edit_.added.size() + edit_.removed.size() == 1 && !has_inset();
+    return is_on_path(node) || (is_edit_alone && is_edited(node)) ? 1 : 0;
   }
 
   std::string watchers_of(std::size_t node) {
@@ -745,22 +825,19 @@ class TreePainter {
     };
     if (matches(node)) return fitting({"matches " + watchers_of(node), "matches"});
     if (is_on_path(node) && lookup_.key < range_of(node).begin)
-      return fitting({"begins after the key", "start > key"});
+      return fitting({"begins after " + key_label(), "start > " + key_label(), "start > key"});
     if (is_on_path(node) && before_end(lookup_.key, nodes_[node].place.largest_end))
-      return fitting({max + " > key", "max > key"});
+      return fitting({text("{} > {}", max, key_label()), max + " > key", "max > key"});
     return is_new ? fitting({"new, " + max, "new"}) : max;
   }
 
   void draw_node(std::size_t node, const std::string& label, const Rect& at) {
-    const Highlight highlight = highlight_of(node);
-    const bool is_skipped = has_lookup() && !is_visited(node);
-    const Color fill = node_fill(node, highlight);
-    canvas_.outline(at, fill, node_pen(node, fill),
-                    fill == Color::Card && !is_walked_to(node) ? 1 : 2, is_skipped);
-    write_box(at, label, Face::MonoStrong,
-              is_skipped && fill == Color::Card ? Color::Muted : Color::Text,
-              node_detail(node, at.width()));
-    draw_color_dot(canvas_, {at.left(), at.centre().y()}, nodes_[node].place.red);
+    draw_tree_node(canvas_, at,
+                   {label, node_detail(node, at.width()), nodes_[node].place.red,
+                    has_lookup() && !is_visited(node), ring_of(node)});
+    const Point corner = at.top_right() + Point(px(1), -px(1));
+    if (matches(node) && corner.y() >= px(7) && corner.x() <= canvas_.width() - px(7))
+      draw_check_badge(canvas_, corner);
     drawn_.nodes[range_of(node)] = at;
     Item item = node_item(node);
     item.area = at;
@@ -771,14 +848,55 @@ class TreePainter {
     draw_range_rows(canvas_, area, rows_, nodes_, lookup_, prefix_);
   }
 
-  void draw_lower_part(Rect area) {
-    if (has_single_keys() && (area.width() >= px(380) || !has_rows_below())) {
-      const Rect map =
-          from_x(area, area.right() - std::max(px(kSingleKeyMap), area.width() * 0.24));
-      draw_single_key_map(canvas_, scene_, map, lookup_, links_, prefix_);
-      area.set_right(map.left() - px(14));
+  // Which tree this is, if it is not simply the group's tree as it stands.
+  void draw_title(const Rect& area) {
+    const Rect line(area.left(), px(2), area.width(), top_ - px(2));
+    std::vector<std::string> titles;
+    canvas_.picture().begin({.name = "tag of the tree", .quiet = true});
+    if (has_inset()) {
+      canvas_.write(Rect(0, line.top(), margins_.inset, line.height()), "Before", Color::Muted,
+                    Face::Label, Align::Centre);
+      const TreeRotation& first = edit_.rotations.front();
+      const std::string turn = edit_.rotations.size() == 1
+                                   ? text("After a {} rotation", first.direction())
+                                   : "After " + counted(edit_.rotations.size(), "rotation");
+      titles = {edit_.rotations.size() == 1
+                    ? text("{} at {}", turn, range_label(first.down, prefix_))
+                    : turn,
+                turn, "After"};
+    } else if (has_lookup()) {
+      const std::string lookup = "Lookup of " + key_label();
+      titles = {lookup + (lookup_.source == TreeLookup::Source::Scan
+                              ? " in the catch-up's own tree"
+                              : text(" in the {} group's tree", group_name())),
+                lookup};
     }
-    if (has_rows_below()) draw_rows(area);
+    titles.emplace_back();
+    canvas_.write(line, canvas_.fitting(titles, line.width() - 1, Face::Label),
+                  has_inset() ? Color::Muted : Color::Accent, Face::Label, Align::Centre);
+    canvas_.picture().end_part();
+  }
+
+  void draw_surroundings(const Rect& area) {
+    if (top_ > 0) draw_title(area);
+    if (has_inset())
+      inset_->draw(canvas_, Rect(px(4), area.top(), margins_.inset, area.height()), prefix_);
+    if (margins_.beside > 0)
+      draw_rows(Rect(Point(area.right() + px(8), px(4)),
+                     Point(canvas_.width() - px(8), area.bottom() - px(2))));
+    canvas_.picture().end_part();
+    if (margins_.below == 0) return;
+    canvas_.rule(area.bottom());
+    Rect below = canvas_.line_at(area.bottom() + px(4), margins_.below - px(6));
+    const bool has_rows =
+        has_rows_below_ && margins_.below >= rows_height() - 1e-6 && margins_.beside == 0;
+    const double map = std::max(px(kSingleKeyMap), below.width() * 0.24);
+    if (has_single_keys() && (!has_rows || 2.5 * map <= below.width())) {
+      draw_single_key_map(canvas_, scene_, from_x(below, below.right() - map), lookup_, links_,
+                          prefix_);
+      below.set_right(below.right() - map - px(14));
+    }
+    if (has_rows) draw_rows(below);
   }
 
   std::vector<std::string> footer_note() const {
@@ -789,7 +907,7 @@ class TreePainter {
       return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree",
               text("{} removed", counted(others + 1, "range")), ""};
     }
-    if (has_lookup() && !nodes_.empty() && prefix_.empty()) {
+    if (has_lookup() && !nodes_.empty() && prefix_.empty() && !footer_.has_band()) {
       const std::size_t hits = looks_below(whole_root_).matches;
       return {hits == 0 ? "No range contains the key"
                         : text("The key lies in {}", counted(hits, "range")),
@@ -799,8 +917,27 @@ class TreePainter {
     return {"Ranges under " + key_text(prefix_), "under " + key_text(prefix_), ""};
   }
 
-  void draw_footer(Rect line) {
-    const Rect field(line.left() - px(2), line.top(), std::min(px(260), line.width() * 0.42),
+  ViewCaption caption(const ViewCaption& change) const {
+    if (scene_.comparison != nullptr && lookup_.source >= TreeLookup::Source::Write)
+      return comparison_caption(scene_.comparison);
+    const bool shows_edit = !edit_.added.empty() || !edit_.removed.empty();
+    if (!has_lookup() || nodes_.empty() || shows_edit) return change;
+    const Comparison lookup = lookup_comparison(scene_.now, *lookup_.tree, lookup_.key);
+    return comparison_caption(&lookup);
+  }
+
+  void draw_footer() {
+    if (footer_.has_tools()) draw_tools(footer_.line());
+    const ViewCaption change = change_caption(scene_, ChangeView::Tree);
+    const ViewCaption shown = caption(change);
+    footer_.name(change.text);
+    if (shown.text != change.text) footer_.name(shown.text);
+    if (footer_.has_band()) footer_.write(shown);
+  }
+
+  void draw_tools(Rect& line) {
+    canvas_.picture().begin({.name = "tools", .quiet = true});
+    const Rect field(line.left() - px(2), line.top(), std::min(px(220), line.width() * 0.32),
                      line.height());
     canvas_.field({field, "lookup", scene_.view.lookup, "Look up any key"}, {});
     line = from_x(line, field.right() + px(10));
@@ -826,9 +963,7 @@ class TreePainter {
           line, other + " tree",
           {.name = text("Show the tree of the {} group", other), .view_action = "toggle unsynced"});
     }
-    const std::string note = canvas_.fitting(footer_note(), line.width() - 2);
-    canvas_.write(line,
-                  elide_middle(note, {*scene_.metrics.measurer, Face::Dense, line.width() - 2}),
+    canvas_.write(line, canvas_.fitting(footer_note(), line.width() - 2),
                   lookup_.removed.empty() ? Color::Muted : Color::Bad);
     if (!lookup_.removed.empty() && line.width() > 0)
       canvas_.picture().item({.area = line, .name = footer_note().front() + kTouchedSuffix});
@@ -837,12 +972,10 @@ class TreePainter {
   std::string subtitle() const {
     if (!has_lookup()) return text("{} group: {}", group_name(), counted(nodes_.size(), "range"));
     const std::size_t hits = nodes_.empty() ? 0 : looks_below(whole_root_).matches;
-    const bool has_prefix =
-        lookup_.key.view().size() > prefix_.size() && lookup_.key.view().starts_with(prefix_);
     const std::string key = elide_middle(
-        key_text(lookup_.key.view().substr(has_prefix ? prefix_.size() : 0)),
+        key_label(),
         {*scene_.metrics.measurer, Face::Dense, std::max(px(60), canvas_.width() - px(470))});
-    const std::string what = lookup_.source == TreeLookup::Source::Write ? "lookup of " : "trying ";
+    const std::string what = lookup_.source >= TreeLookup::Source::Write ? "lookup of " : "trying ";
     if (nodes_.empty()) return text("{}{}: the tree is empty", what, key);
     return text("{}{}{}: {} of {} visited, {}", lookup_.is_unsynced ? "unsynced, " : "", what, key,
                 with_commas(lookup_.looks.size()), counted(nodes_.size(), "node"),
@@ -851,6 +984,7 @@ class TreePainter {
 
   const Scene& scene_;
   Canvas canvas_;
+  ViewFooter footer_;
   SelectionLinks links_;
   WatcherOwners owners_;
   TreeLookup lookup_;
@@ -868,15 +1002,34 @@ class TreePainter {
   std::vector<Interval> named_;      // by its sentence
   std::string edit_name_;
   TreeFraming framing_;  // of layout_
+  std::optional<RotationInset> inset_;
+  TreeMargins margins_;
+  double top_ = 0;          // of the tree, below its title
+  double bottom_ = 0;       // of the tree and what lies below it
+  double spare_below_ = 0;  // the most that may lie below the tree
+  bool has_rows_below_ = false;
   DrawnTree drawn_;
   Size box_;
   Bytes prefix_;
 };
 
+// The scale is that of the result, so that it stays the same from move to move.
+NaturalSize natural_size_of_tree(const Scene& scene) {
+  const server::VolatileState* memory = sim::find_running(scene.now, scene.member);
+  if (memory == nullptr || memory->watches.synced().ranges().size() >= kSmallTree ||
+      memory->watches.unsynced().ranges().size() >= kSmallTree)
+    return {};
+  Scene result = scene;
+  result.view.move.reset();
+  result.view.row.reset();
+  return TreePainter(result).natural_size();
+}
+
 }  // namespace
 
 Picture draw_interval_tree(const Scene& scene) {
-  return TreePainter(scene).draw();
+  return draw_fitted(
+      scene, {natural_size_of_tree, [](const Scene& one) { return TreePainter(one).draw(); }});
 }
 
 }  // namespace orrery::scene

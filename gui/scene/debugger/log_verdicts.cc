@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "gui/scene/comparisons/comparison_text.h"
+#include "gui/scene/debugger/view_footer.h"
 
 namespace orrery::scene {
 namespace {
@@ -18,7 +19,7 @@ struct LogEquation {
   std::string sign;
   std::array<std::string, 2> right;
   std::string outcome;
-  bool is_bad = false;
+  std::array<Term, 2> terms = {};  // of the compared entries, whose colors the two sides have
 };
 
 template <class Value>
@@ -54,7 +55,7 @@ LogEquation consistency_equation(const Comparison& on, const ConsistencyCheck& c
            has_entry ? text("n{}: t{}", on.member, check.own_term.value())
                      : text("n{}: none", on.member)},
           text("n{} {}", on.member, on.held ? "appends" : "rejects"),
-          !on.held};
+          {check.previous.term, check.own_term}};
 }
 
 std::optional<LogEquation> equation_of(const Comparison& on) {
@@ -67,7 +68,7 @@ std::optional<LogEquation> equation_of(const Comparison& on) {
                        sign_between(order(last->theirs), order(last->own)),
                        last_entry_labels(on.member, last->own),
                        vote,
-                       !on.held};
+                       {last->theirs.term, last->own.term}};
   }
   if (const auto* spent = on.as<SpentVote>()) {
     return LogEquation{
@@ -77,8 +78,7 @@ std::optional<LogEquation> equation_of(const Comparison& on) {
         {text("n{} {} n{}", on.member, spent->has_voted ? "has voted for" : "follows",
               spent->preferred),
          text("n{} has it", spent->preferred)},
-        vote,
-        !on.held};
+        vote};
   }
   if (const auto* acks = on.as<ReadConfirmations>()) {
     const std::size_t needed = majority_of(acks->voters);
@@ -90,30 +90,33 @@ std::optional<LogEquation> equation_of(const Comparison& on) {
         {text("a majority is {}", needed), text("need {}", needed)},
         on.held ? "the read gets its index" : "the read waits"};
   }
+  // Without a snapshot on its way, the leader's count matters more.
+  if (const auto* need = on.as<SnapshotNeed>(); need != nullptr && need->snapshot != Index(0)) {
+    return LogEquation{"Next entry",
+                       {text("n{} needs {}", need->follower, need->needed.value()),
+                        text("needs {}", need->needed.value())},
+                       "<",
+                       {text("n{}'s log starts at {}", need->leader, need->first.value()),
+                        text("starts at {}", need->first.value())},
+                       "so a snapshot"};
+  }
   if (const auto* check = on.as<ConsistencyCheck>()) return consistency_equation(on, *check);
   const auto* wait = on.as<ReadIndexWait>();
   return wait == nullptr ? std::nullopt
                          : std::optional(read_wait_equation(on.member, *wait, on.held));
 }
 
-// What a client's linearizable read is waiting for, however long ago it began to.
-std::optional<LogEquation> equation_of_waiting_read(const LogWindow& window) {
-  using Phase = server::ReadLane::Phase;
+// A read that has no index yet, and that no leader is confirming.
+std::optional<LogEquation> equation_of_unanswered_read(const LogWindow& window) {
   for (const LogRow& row : window.rows()) {
-    const server::VolatileState* memory = row.log.running();
-    if (memory == nullptr || memory->read.round.empty()) continue;
-    const server::ReadLane& lane = memory->read;
-    const server::HandlerLane* reader = memory->handlers.find(lane.round.front());
-    if (reader == nullptr || reader->is_own()) continue;
-    if (lane.phase == Phase::WaitApplied && memory->applied < lane.index)
-      return read_wait_equation(row.no, {lane.index, memory->applied}, false);
-    if (lane.phase != Phase::WaitIndex) continue;
+    const std::uint32_t client = waiting_reader(row.log.running());
+    if (client == 0) continue;
     using Labels = std::array<std::string, 2>;
     return LogEquation{"Linearizable read",
-                       {text("c{}'s read on n{}", reader->client.no, row.no), text("n{}", row.no)},
+                       {text("c{}'s read on n{}", client, row.no), text("n{}", row.no)},
                        "waits for",
-                       memory->raft.is_leader()
-                           ? Labels{"a majority to confirm that it leads", "a majority"}
+                       row.log.running()->raft.is_leader()
+                           ? Labels{"a commit in the leader's own term", "a commit"}
                            : Labels{"a read index from the leader", "the leader"},
                        ""};
   }
@@ -122,12 +125,11 @@ std::optional<LogEquation> equation_of_waiting_read(const LogWindow& window) {
 
 class LogVerdictPainter {
  public:
-  LogVerdictPainter(Canvas& canvas, const Rect& strip, double left, double step)
-      : canvas_(canvas), strip_(strip), left_(left), step_(step) {}
+  LogVerdictPainter(Canvas& canvas, const Rect& strip, const LogGrid& grid)
+      : canvas_(canvas), strip_(strip), grid_(grid) {}
 
-  void draw_equation(const LogEquation& one) {
-    const Color color = one.is_bad ? Color::Bad : Color::Accent;
-    const Face face = is_tall() ? Face::LabelStrong : Face::SmallStrong;
+  void draw_equation(const LogEquation& one, Color color) {
+    const Face face = is_tall() ? Face::DenseStrong : Face::SmallStrong;
     const auto width_of = [&](const std::string& words) {
       return canvas_.text_width(words, face) + px(words.empty() ? 0 : 16);
     };
@@ -136,24 +138,28 @@ class LogVerdictPainter {
              width_of(one.outcome) + px(is_tall() ? 14 : 4);
     };
     const std::size_t form = whole(0) <= strip_.width() ? 0 : 1;
-    const double title = std::max(left_ - strip_.left(), width_of(one.title));
+    const double title = width_of(one.title);
     const bool has_title = title + whole(form) <= strip_.width();
+    const double spare = std::max(0.0, strip_.width() - whole(form) - (has_title ? title : 0));
     const double high = std::min(strip_.height() - px(3), px(28));
-    Rect line(strip_.left(), strip_.centre().y() - high / 2, strip_.width(), high);
-    if (has_title) canvas_.write(line, one.title, Color::Text, face);
+    Rect line(strip_.left() + spare / 2, strip_.centre().y() - high / 2, strip_.width() - spare / 2,
+              high);
+    if (has_title) canvas_.write(line, one.title, Color::Muted, face);
     line = from_x(line, line.left() + (has_title ? title : 0));
-    const auto add = [&](const std::string& words, bool has_box) {
+    const auto add = [&](const std::string& words, std::optional<Term> term) {
+      const bool has_box = term.has_value();
       const Rect at(line.top_left(), Size(width_of(words), high));
       if (words.empty() || at.right() > line.right()) return;
       if (has_box)
-        canvas_.outline(at, one.is_bad ? Color::RemovedTint : kTouchedTint, color, 1, false);
+        canvas_.outline(at, term == Term(0) ? Color::Card : term_color(term->value()), color, 2,
+                        false);
       canvas_.write(at, words, has_box ? Color::Text : color, face, Align::Centre);
       line = from_x(line, at.right());
     };
-    add(one.left.at(form), true);
-    add(one.sign, false);
-    add(one.right.at(form), true);
-    add(one.outcome, false);
+    add(one.left.at(form), one.terms[0]);
+    add(one.sign, std::nullopt);
+    add(one.right.at(form), one.terms[1]);
+    add(one.outcome, std::nullopt);
     canvas_.picture().item(
         {.area = strip_,
          .name = text("{}: {} {} {}{}{}", one.title, one.left[0], one.sign, one.right[0],
@@ -166,9 +172,8 @@ class LogVerdictPainter {
     for (const auto& [id, progress] : *raft.progress()) {
       if (!progress.is_learner) matches.push_back(progress.match);
     }
-    write_title({text("Copies that n{} counts", leader.no), text("n{} counts", leader.no), ""},
-                {text("{} of {} is a majority", majority_of(matches.size()), matches.size()),
-                 text("needs {}", majority_of(matches.size())), ""});
+    draw_title(leader.no, matches.size(), matches.size() < raft.progress()->size());
+    Rect settled;
     for (std::size_t i = 0; i < window.columns().size(); ++i) {
       const Index index(window.columns()[i]);
       if (index > raft.log().last_index()) break;
@@ -177,11 +182,15 @@ class LogVerdictPainter {
                               .copies = static_cast<std::size_t>(std::ranges::count_if(
                                   matches, [&](Index match) { return match >= index; })),
                               .voters = matches.size()};
+      const Rect at(grid_.x_of(i), strip_.top(), grid_.cell_width, strip_.height());
+      if (index <= raft.log().committed() && index.value() != subject) {
+        settled = settled.united(at);
+        continue;
+      }
       canvas_.picture().begin({.name = text("copies of {}", index.value()), .quiet = true});
-      draw_count(Rect(left_ + step_ * static_cast<double>(i), strip_.top(), step_ - px(4),
-                      strip_.height()),
-                 count, index <= raft.log().committed(), index.value() == subject);
+      draw_count(at, count, index <= raft.log().committed());
     }
+    if (!settled.is_null()) draw_settled(settled);
   }
 
  private:
@@ -189,7 +198,7 @@ class LogVerdictPainter {
   bool is_tall() const { return strip_.height() >= px(kTallVerdictStrip) - 1; }
   // The tall strip has three lines.
   Rect line_of(const Rect& at, int line) const {
-    return is_tall() ? Rect(at.left(), at.top() + px(3 + 15 * line), at.width(), px(15)) : at;
+    return is_tall() ? Rect(at.left(), at.top() + px(3 + 14 * line), at.width(), px(14)) : at;
   }
 
   void write_fitting(const Rect& at, const std::vector<std::string>& texts, Color color, Face face,
@@ -197,10 +206,29 @@ class LogVerdictPainter {
     canvas_.write(at, canvas_.fitting(texts, at.width() - 1, face), color, face, align);
   }
 
-  void write_title(const std::vector<std::string>& first, const std::vector<std::string>& second) {
-    const Rect at(strip_.top_left(), Point(left_ - px(4), strip_.bottom()));
-    write_fitting(line_of(at, 0), first, Color::Text, Face::SmallStrong, Align::Left);
-    if (is_tall()) write_fitting(line_of(at, 1), second, Color::Muted, Face::Small, Align::Left);
+  // The leader counts acknowledgments, which may lag behind the disks.
+  void draw_title(std::uint32_t leader, std::size_t voters, bool has_learner) {
+    const Rect at(strip_.top_left(), Point(grid_.left - px(4), strip_.bottom()));
+    const std::string title = text("Acknowledged to n{}", leader);
+    const std::string majority = text("majority is {}", majority_of(voters));
+    canvas_.picture().begin({.name = "tally", .quiet = true});
+    canvas_.picture().item({.area = at, .name = text("{}; a {}", title, majority)});
+    write_fitting(line_of(at, 0), {title, text("n{} counts", leader), ""}, Color::Text,
+                  Face::SmallStrong, Align::Left);
+    if (!is_tall()) return;
+    write_fitting(line_of(at, 1), {"a " + majority, majority, ""}, Color::Muted, Face::Small,
+                  Align::Left);
+    if (has_learner) {
+      write_fitting(line_of(at, 2), {"learners do not count", "no learners", ""}, Color::Muted,
+                    Face::Small, Align::Left);
+    }
+  }
+
+  // Once an entry is committed, its count decides nothing, and a new leader does not even know it.
+  void draw_settled(const Rect& at) {
+    canvas_.picture().begin({.name = "settled", .quiet = true});
+    write_fitting(at, {"committed", ""}, Color::Muted, Face::Small, Align::Centre);
+    canvas_.picture().item({.area = at, .name = "The leader has committed these entries"});
   }
 
   void draw_dots(const Rect& at, const CommitCount& count, Color color) {
@@ -238,52 +266,47 @@ class LogVerdictPainter {
     return count.entry.term == count.leader_term ? ", own term" : ", old term";
   }
 
-  void draw_count(const Rect& at, const CommitCount& count, bool is_committed, bool is_subject) {
+  void draw_count(const Rect& at, const CommitCount& count, bool is_committed) {
     const bool has_majority = count.copies >= majority_of(count.voters);
-    const bool is_old = has_majority && count.entry.term != count.leader_term;
-    const bool is_settled = is_committed && !is_subject;
-    const Color open = is_old ? Color::Bad : Color::Accent;
-    const Color ink = is_settled ? Color::Muted : open;
-    const Face face = is_settled ? Face::Small : Face::SmallStrong;
+    const Color ink =
+        has_majority && count.entry.term != count.leader_term ? Color::Bad : Color::Accent;
+    const Face face = Face::SmallStrong;
     const std::string share = text("{} of {}", count.copies, count.voters);
     const std::string brief = text("{}/{}", count.copies, count.voters);
     const std::vector<std::string> verdict = term_verdict(count, is_committed);
-    const bool has_dots = at.width() >= px(8) * static_cast<double>(count.voters);
-    if (has_dots && (is_tall() || is_settled))
-      draw_dots(line_of(at, 0), count, is_settled ? Color::Frame : open);
     if (is_tall()) {
-      write_fitting(line_of(at, 1), {"on " + share, brief, ""}, ink, face, Align::Centre);
-      if (!is_settled) write_fitting(line_of(at, 2), verdict, ink, face, Align::Centre);
-    } else if (!is_settled || !has_dots) {
-      const std::string more = is_settled ? "" : term_suffix(count);
+      draw_dots(line_of(at, 0), count, ink);
+      write_fitting(line_of(at, 1), {share, brief, ""}, ink, face, Align::Centre);
+      write_fitting(line_of(at, 2), verdict, ink, face, Align::Centre);
+    } else {
+      const std::string more = term_suffix(count);
       write_fitting(at, {share + more, brief + more, share, brief, ""}, ink, face, Align::Centre);
     }
-    canvas_.picture().item(
-        {.area = at,
-         .name = text("The leader counts {} copies at index {}{}", share, count.entry.index.value(),
-                      is_settled ? "" : "; " + verdict.front())});
+    canvas_.picture().item({.area = at,
+                            .name = text("The leader counts {} copies at index {}; {}", share,
+                                         count.entry.index.value(), verdict.front())});
   }
 
   Canvas& canvas_;
   Rect strip_;
-  double left_;
-  double step_;
+  const LogGrid& grid_;
 };
 
 }  // namespace
 
-void draw_log_verdict(Canvas& canvas, const Scene& scene, const LogWindow& window,
-                      const Rect& strip, double left, double step) {
-  LogVerdictPainter painter(canvas, strip, left, step);
+void draw_log_verdict(Canvas& canvas, const LogWindow& window, const LogGrid& grid,
+                      const Rect& strip, const Comparison* fact) {
+  LogVerdictPainter painter(canvas, strip, grid);
   canvas.picture().begin({.name = "verdict", .quiet = true});
   canvas.picture().box(Rect(strip.left(), strip.top(), strip.width(), 1), Color::Line);
-  const std::optional<LogEquation> equation = scene.comparison != nullptr
-                                                  ? equation_of(*scene.comparison)
-                                                  : equation_of_waiting_read(window);
-  if (equation) return painter.draw_equation(*equation);
+  const std::optional<LogEquation> equation =
+      fact != nullptr ? equation_of(*fact) : equation_of_unanswered_read(window);
+  if (equation)
+    return painter.draw_equation(*equation,
+                                 fact == nullptr ? Color::Accent : comparison_color(*fact));
   // A deposed leader goes on counting until it hears of the new term.
-  const auto* count = compared<CommitCount>(scene);
-  const std::uint32_t leader = count != nullptr ? scene.comparison->member : window.leader();
+  const auto* count = fact == nullptr ? nullptr : fact->as<CommitCount>();
+  const std::uint32_t leader = count != nullptr ? fact->member : window.leader();
   if (leader == 0) {
     canvas.write(
         strip,

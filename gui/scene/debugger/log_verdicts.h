@@ -3,16 +3,16 @@
 #pragma once
 
 #include "gui/scene/base/canvas.h"
-#include "gui/scene/debugger/log_window.h"
+#include "gui/scene/debugger/log_marks.h"
 
 namespace orrery::scene {
 
 // Its two heights, at a text size of 100 %.
 inline constexpr double kLowVerdictStrip = 21;
-inline constexpr double kTallVerdictStrip = 50;
+inline constexpr double kTallVerdictStrip = 46;
 
-// The logs' first column begins at `left`, and each is `step` wide.
-void draw_log_verdict(Canvas& canvas, const Scene& scene, const LogWindow& window,
-                      const Rect& strip, double left, double step);
+// `fact` is the last step's comparison, or else one that still stands. It may be null.
+void draw_log_verdict(Canvas& canvas, const LogWindow& window, const LogGrid& grid,
+                      const Rect& strip, const Comparison* fact);
 
 }  // namespace orrery::scene

@@ -98,6 +98,10 @@ std::vector<std::pair<std::uint32_t, std::uint64_t>> compared_places(const Scene
     return {{member, count->entry.index.value()}};
   if (const auto* wait = compared<ReadIndexWait>(scene))
     return {{member, wait->read_index.value()}};
+  if (const auto* acks = compared<ReadConfirmations>(scene))
+    return {{member, acks->read_index.value()}};
+  if (const auto* need = compared<SnapshotNeed>(scene))
+    return {{need->follower, need->needed.value()}, {need->leader, need->first.value()}};
   if (const auto* last = compared<LastEntries>(scene))
     return {{last->candidate, last->theirs.index.value()}, {member, last->own.index.value()}};
   const auto* check = compared<ConsistencyCheck>(scene);
@@ -132,6 +136,7 @@ LogWindow::LogWindow(const Scene& scene)
   const ShownChanges changes = shown_changes(scene, ChangeView::Logs);
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     LogRow row{.no = no,
+               .id = scene.now.member(no).id(),
                .log = MemberLog(scene.now.member(no)),
                .progress = progress_in(scene.now, leader_, no),
                .divergence = divergence_of(scene.now, no)};

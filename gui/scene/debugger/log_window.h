@@ -17,6 +17,7 @@ namespace orrery::scene {
 
 struct LogRow {
   std::uint32_t no = 0;
+  NodeId id = {};
   MemberLog log;
   std::uint64_t touched = 0;                 // an index; 0 if the step did not touch this log
   const char* touched_how = "";              // "applied", "appended", ...

@@ -1,16 +1,21 @@
 // The Raft logs view: one row for each member and one column for each index, with the commit and
-// applied indexes under each row. Below the rows are the verdict (log_verdicts.h) and the selected entry.
+// applied indexes under each row. The marks of a comparison lie between the rows (log_marks.h), and
+// its verdict below them (log_verdicts.h).
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <set>
 #include <span>
 #include <tuple>
 
+#include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "gui/scene/actions/raft_log_durability.h"
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/base/word_wrap.h"
 #include "gui/scene/changes/change_marks.h"
 #include "gui/scene/changes/change_text.h"
 #include "gui/scene/comparisons/comparison.h"
@@ -18,6 +23,7 @@
 #include "gui/scene/debugger/log_verdicts.h"
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/debugger/selection_links.h"
+#include "gui/scene/debugger/view_footer.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -28,19 +34,22 @@ namespace orrery::scene {
 namespace {
 
 // Lengths are in pixels at a text size of 100 %.
-constexpr double kLogHeader = 24;
-constexpr double kLogFooterLine = 23;
+constexpr double kLogHeader = 22;
 constexpr double kTightLogRow = 17;
-constexpr double kRoomyLogRow = 52;
+constexpr double kLogRowWithContent = 36;
+constexpr double kNaturalLogRow = 54;
+constexpr double kLogTextLine = 15;
+constexpr double kTallCell = 26;  // has room for two lines
+constexpr double kTallestCell = 56;
 constexpr double kLogCell = 33.4;
 constexpr double kCellWithKind = 50;  // "t2 put" in one line
 constexpr double kCellWithContent = 96;
 constexpr double kTallCellWithContent = 70;
-constexpr double kTallestCell = 140;
-constexpr double kCellForLargeText = 64;
-constexpr double kCellWithLongKey = 104;
-constexpr std::size_t kShortKeyBytes = 14;
-constexpr double kTallCell = 26;              // has room for two lines
+constexpr double kWidestContent = 124;
+// Left of the columns: a member's name alone, with one word, and with its role and progress.
+constexpr double kNameLabel = 38;
+constexpr double kBriefLabel = 84;
+constexpr double kFullLabel = 168;
 constexpr std::uint64_t kSettledColumns = 2;  // shown at least, before the cells get wider
 
 struct EntryLook {
@@ -54,7 +63,18 @@ struct EntryLook {
 class LogPainter {
  public:
   explicit LogPainter(const Scene& scene)
-      : scene_(scene), canvas_(scene), window_(scene), links_(link_selection(scene)) {}
+      : scene_(scene),
+        canvas_(scene),
+        footer_(canvas_),
+        window_(scene),
+        links_(link_selection(scene)) {}
+
+  NaturalSize natural_size() const {
+    const double high = px(kLogHeader + kTallVerdictStrip + kCaptionBand + kToolsLine) +
+                        px(kNaturalLogRow) * static_cast<double>(window_.rows().size());
+    const double wide = px(kFullLabel + 8) + std::min(needed_columns(), 8.0) * content_width();
+    return {.whole = {{wide, high}}, .subject = {0, high}};
+  }
 
   Picture draw() {
     if (window_.rows().empty()) {
@@ -62,18 +82,21 @@ class LogPainter {
                           "To start one, type: cluster 3");
       return canvas_.finish({});
     }
+    if (scene_.comparison == nullptr && !scene_.hides_commit)
+      standing_ = standing_log_comparison(scene_.now);
     lay_out_rows();
     lay_out_columns();
     draw_header();
-    std::size_t line = 0;
-    const auto next_line = [&] { return top_ + pitch_ * static_cast<double>(line++); };
-    for (const LogRow& row : std::span(window_.rows()).subspan(first_row_, row_count_)) {
-      draw_row(row, next_line());
-      if (noted_.contains(row.no)) draw_change(*row.change, next_line());
+    if (fact() != nullptr) draw_log_marks_behind(canvas_, window_, grid_, *fact());
+    for (const auto& [no, top] : grid_.tops) {
+      const LogRow& row = window_.rows()[no - 1];
+      draw_row(row, top);
+      if (noted_.contains(no)) draw_change(*row.change, top + grid_.pitch);
     }
+    if (fact() != nullptr) draw_log_marks_on_top(canvas_, window_, grid_, *fact());
     if (verdict_height_ > 0) {
-      draw_log_verdict(canvas_, scene_, window_, canvas_.line_at(rows_bottom(), verdict_height_),
-                       left_, step_);
+      draw_log_verdict(canvas_, window_, grid_, canvas_.line_at(rows_bottom(), verdict_height_),
+                       fact());
     }
     canvas_.picture().end_part();
     draw_footer();
@@ -82,19 +105,10 @@ class LogPainter {
 
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
-  double x_of(std::size_t column) const { return left_ + step_ * static_cast<double>(column); }
-  double rows_bottom() const {
-    return top_ + pitch_ * static_cast<double>(row_count_ + noted_.size());
-  }
+  double x_of(std::size_t column) const { return grid_.x_of(column); }
+  double rows_bottom() const { return footer_.top() - verdict_height_; }
   const std::vector<std::uint64_t>& columns() const { return window_.columns(); }
-
-  double room_below_cells() const {
-    if (pitch_ >= px(64)) return pitch_ / px(4);
-    if (pitch_ >= px(50)) return 16;
-    if (pitch_ >= px(32)) return 12;
-    if (marker_fits()) return 10;
-    return 6;
-  }
+  const Comparison* fact() const { return standing_ ? &*standing_ : scene_.comparison; }
 
   void begin(const std::string& part) { canvas_.picture().begin({.name = part, .quiet = true}); }
 
@@ -114,96 +128,109 @@ class LogPainter {
   void choose_noted_rows(double free) {
     for (const LogRow& row : window_.rows()) {
       const auto lines = static_cast<double>(window_.rows().size() + noted_.size() + 1);
-      if (row.change != nullptr && !repeats_refusal(row) && lines * px(kTightLogRow) <= free)
+      // The verdict tells of a vote that the step has just refused.
+      const bool is_told = row.change != nullptr && verdict_height_ > 0 &&
+                           scene_.comparison != nullptr &&
+                           row.change->as<narration::VoteRefused>() != nullptr;
+      if (row.change != nullptr && !is_told && !repeats_refusal(row) &&
+          lines * px(kTightLogRow) <= free)
         noted_.insert(row.no);
     }
   }
 
-  void fit_rows(int footer_lines) {
-    const auto members = static_cast<double>(window_.rows().size());
-    footer_lines_ = footer_lines;
-    bottom_ = canvas_.height() - px(kLogFooterLine) * footer_lines_ - px(footer_lines_ > 0 ? 4 : 0);
-    const double high = bottom_ - top_ - verdict_height_;
-    row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0, members));
-    pitch_ = std::min(px(canvas_.height() > px(260) ? 220 : 58),
-                      high / static_cast<double>(row_count_ + noted_.size()));
-    cell_height_ = std::min(pitch_ - px(room_below_cells()), px(kTallestCell));
+  // A row has a cell and its commit bar. Then come the markers, the cell's second line, and a lane for messages.
+  void fit_rows() {
+    const double high = rows_bottom() - px(kLogHeader);
+    row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0,
+                                                     static_cast<double>(window_.rows().size())));
+    grid_.pitch = high / static_cast<double>(row_count_ + noted_.size());
+    ViewRoom room(grid_.pitch - px(6));
+    grid_.cell_height = 0;
+    const auto grow_cell = [&](double most) {
+      grid_.cell_height += std::min(room.left(), most);
+      room.need(std::min(room.left(), most));
+    };
+    grow_cell(px(kLogTextLine));
+    has_markers_ = room.take(px(4));
+    grow_cell(px(kLogTextLine));
+    grid_.has_lanes = room.take(px(kLogLane - 2));
+    grow_cell(std::min(room.left() * 0.6, px(kTallestCell - 2 * kLogTextLine)));
   }
 
-  int footer_line_count(double free) const {
-    const auto lines = static_cast<double>(window_.rows().size() + noted_.size());
-    if (free - px(2 * kLogFooterLine) >= lines * px(kRoomyLogRow)) return 2;
-    return free - px(kLogFooterLine) >= lines * px(kTightLogRow) ? 1 : 0;
-  }
-
-  // An external program does not report its matchIndex values, and a lab's question must not be given away.
-  double choose_verdict_height() const {
-    if (scene_.hides_commit || !scene_.now.config().program.empty()) return 0;
-    const double free = canvas_.height() - px(kLogHeader + kLogFooterLine + 4);
+  void hand_out_height() {
     const auto members = static_cast<double>(window_.rows().size());
-    if (free - px(kTallVerdictStrip) >= (members + 1) * px(46)) return px(kTallVerdictStrip);
-    return free - px(kLowVerdictStrip) >= members * px(24) ? px(kLowVerdictStrip) : 0;
+    ViewRoom room(canvas_.height());
+    room.need(px(kLogHeader + kTightLogRow * members));
+    footer_.take_tools(room);
+    // An external program does not report its matchIndex values, and a lab's question must not be given away.
+    const bool counts = !scene_.hides_commit && scene_.now.config().program.empty();
+    if (counts && room.take(px(kLowVerdictStrip))) verdict_height_ = px(kLowVerdictStrip);
+    // One more row is kept free for a change.
+    room.need(px(kLogRowWithContent * (members + 1) - kTightLogRow * members));
+    if (counts && room.take(px(kTallVerdictStrip - kLowVerdictStrip)))
+      verdict_height_ = px(kTallVerdictStrip);
+    footer_.take_caption(room);
   }
 
   void lay_out_rows() {
-    top_ = px(kLogHeader);
-    verdict_height_ = choose_verdict_height();
-    const double free = canvas_.height() - top_ - px(4) - verdict_height_;
-    fit_rows(footer_line_count(free));
+    hand_out_height();
+    fit_rows();
     // The line of a change must not cost the cells their contents, which the reader needs most at that step.
     is_usually_tall_ = is_two_line_cell();
-    choose_noted_rows(free);
-    fit_rows(footer_line_count(free));
-    if (is_usually_tall_ && !is_two_line_cell() && scene_.view.filter.empty()) fit_rows(0);
+    choose_noted_rows(rows_bottom() - px(kLogHeader));
+    fit_rows();
+    if (is_usually_tall_ && !is_two_line_cell()) verdict_height_ = 0;
+    fit_rows();
     const auto max_first = static_cast<std::int64_t>(window_.rows().size() - row_count_);
     const std::int64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->no;
     const auto page = static_cast<std::int64_t>(row_count_);
     const std::int64_t first =
         std::clamp<std::int64_t>(scene_.view.row.value_or(followed - page), 0, max_first);
-    first_row_ = static_cast<std::size_t>(first);
     canvas_.scroll_rows({first, 0, max_first, page});
+    // In a tall row, the cell stands in the middle of its room.
+    double y = px(kLogHeader) + std::max(0.0, (grid_.pitch - grid_.cell_height) / 2 - px(20));
+    for (const LogRow& row :
+         std::span(window_.rows()).subspan(static_cast<std::size_t>(first), row_count_)) {
+      grid_.tops[row.no] = y;
+      y += grid_.pitch * (noted_.contains(row.no) ? 2 : 1);
+    }
   }
 
+  // The first few columns come before the members' states.
   double row_label_width() const {
-    if (has_paper_names()) return 204;
-    if (has_status_) return 168;
-    if (!has_short_status()) return 38;
-    const auto has_diverged = [](const LogRow& row) { return !row.divergence.empty(); };
-    if (std::ranges::any_of(window_.rows(), has_diverged)) return 84;
-    if (canvas_.width() >= px(400)) return 80;
-    const auto is_apart = [&](const LogRow& row) { return is_partitioned(scene_.now, row.no); };
-    return std::ranges::any_of(window_.rows(), is_apart) ? 80 : 52;
+    ViewRoom room(canvas_.width() - px(kNameLabel + 8));
+    room.need(px(3 * kTallCellWithContent));
+    if (!room.take(px(kBriefLabel - kNameLabel))) return px(kNameLabel);
+    room.need(px(2 * kTallCellWithContent));
+    return px(room.take(px(kFullLabel - kBriefLabel)) ? kFullLabel : kBriefLabel);
   }
-
-  // In a panel of the usual width, only "leader" and a fault are written, below the member's name.
-  bool has_short_status() const { return !has_status_ && canvas_.width() >= px(300); }
 
   double least_width_for_content() const {
     return px(is_usually_tall_ ? kTallCellWithContent : kCellWithContent);
   }
 
-  bool has_long_keys() const {
+  // The columns in which the logs differ, and a few in which they agree.
+  double needed_columns() const {
+    return std::max(static_cast<double>(window_.unsettled() + kSettledColumns), 4.0);
+  }
+
+  // What a cell needs for the latest write.
+  double content_width() const {
     for (std::uint64_t index = window_.last(); index > 0 && index + 4 > window_.last(); --index) {
-      const LogRow* row = window_.row_with(index, window_.leader());
-      const auto request = row == nullptr ? std::nullopt : request_in(*row->log.at(index));
-      const auto written = request ? written_ranges(request->request) : std::vector<Interval>();
-      if (!written.empty())
-        return written.front().begin.view().size() > kShortKeyBytes && canvas_.width() >= px(400);
+      if (!has_request(index)) continue;
+      const raftpb::Entry& entry = *window_.row_with(index, window_.leader())->log.at(index);
+      return std::clamp(canvas_.text_width(entry_summary(scene_.now, entry), Face::Dense) + px(14),
+                        px(kTallCellWithContent), px(kWidestContent));
     }
-    return false;
+    return px(kTallCellWithContent);
   }
 
   // Columns in which all logs agree give their room to the contents of the others.
   double base_cell_width(double free, double roomy) const {
-    if (free >= px(760)) return std::max(roomy, px(124));
     const double least = least_width_for_content();
-    if (roomy >= least) return roomy;
-    if (has_long_keys() &&
-        static_cast<double>(window_.unsettled() + kSettledColumns) * px(kCellWithLongKey) <= free)
-      return px(kCellWithLongKey);
-    const double needed = std::max(static_cast<double>(window_.unsettled() + kSettledColumns), 4.0);
-    if (needed * least <= free) return least;
-    const bool has_kinds = !is_usually_tall_ && needed * px(kCellWithKind) <= free;
+    const double each = free / needed_columns();
+    if (each >= least) return std::max({roomy, least, std::min(each, content_width())});
+    const bool has_kinds = !is_usually_tall_ && each >= px(kCellWithKind);
     return std::max(roomy, px(has_kinds ? kCellWithKind : kLogCell));
   }
 
@@ -212,34 +239,30 @@ class LogPainter {
     if (held != nullptr && held->slots > 0) return static_cast<double>(held->slots);
     // A short log or a wide panel leaves room to say what each entry contains.
     const double roomy = std::min(px(150), free / static_cast<double>(window_.last() + 1));
-    const double base = base_cell_width(free, roomy);
-    const double preferred_width = std::max(base, digits) * scene_.view.zoom_factor();
+    const double base = std::max(base_cell_width(free, roomy), digits);
     // With few columns, rounding would swallow a step of the zoom.
-    const double scaled = std::floor(free / preferred_width);
-    const double stepped = std::floor(free / std::max(base, digits)) - scene_.view.zoom;
+    const double scaled = std::floor(free / (base * scene_.view.zoom_factor()) + 1e-6);
+    const double stepped = std::floor(free / base + 1e-6) - scene_.view.zoom;
     return std::max(1.0,
                     scene_.view.zoom < 0 ? std::max(scaled, stepped) : std::min(scaled, stepped));
   }
 
   void lay_out_columns() {
-    has_status_ = canvas_.width() >= px(700);
-    const Framing* held = scene_.held_framing();
-    left_ = held != nullptr && held->slots > 0 ? held->label_width : px(row_label_width());
-    const double free = canvas_.width() - left_ - px(8);
+    grid_.left = row_label_width();
+    const double free = canvas_.width() - grid_.left - px(8);
     const double digits =
         canvas_.text_width(std::to_string(window_.last()), Face::DenseStrong) + px(6);
     const double count = column_count(free, digits);
-    step_ = free / count;
-    cell_height_ = std::min(cell_height_, std::max(px(kCellForLargeText), 1.7 * step_));
-    label_every_ = static_cast<std::size_t>(std::ceil(digits / step_ - 1e-6));
+    grid_.step = free / count;
+    grid_.cell_width = grid_.step - std::min(px(kLogGutter), grid_.step / 8);
+    label_every_ = static_cast<std::size_t>(std::ceil(digits / grid_.step - 1e-6));
     window_.choose_columns(static_cast<std::size_t>(count), links_.entry);
     const auto last = static_cast<std::int64_t>(window_.last());
     const auto page = static_cast<std::int64_t>(count);
     canvas_.scroll_columns({static_cast<std::int64_t>(window_.window_end()), page, last, page});
-    if (step_ >= least_width_for_content() - 1e-6) label_contents();
+    if (grid_.step >= least_width_for_content() - 1e-6) label_contents();
     Framing& framing = canvas_.picture().framing;
     framing.slots = page;
-    framing.label_width = left_;
     framing.columns.assign(columns().begin(), columns().end());
   }
 
@@ -265,14 +288,18 @@ class LogPainter {
       if (!written.empty()) ranges.push_back(written.front());
     }
     const Bytes prefix = shared_prefix(ranges);
-    const LabelSpace space{*scene_.metrics.measurer, Face::Small,
-                           step_ - px(is_two_line_cell() ? 10 : 40)};
-    for (const auto& [id, entry] : entries)
-      contents_[id] = entry_content(scene_.now, *entry, prefix, space);
-    has_large_text_ = cell_height_ >= px(kCellForLargeText) &&
-                      std::ranges::all_of(contents_, [&](const auto& one) {
-                        return canvas_.text_width(one.second, Face::Body) <= step_ - px(10);
-                      });
+    for (const auto& [id, entry] : entries) contents_[id] = content_lines(*entry, prefix);
+  }
+
+  // A tall cell wraps its content before it shortens it.
+  std::vector<std::string> content_lines(const raftpb::Entry& entry, BytesView prefix) const {
+    const double wide = grid_.cell_width - px(is_two_line_cell() ? 6 : 36);
+    if (grid_.cell_height >= px(kTallCell + kLogTextLine)) {
+      const std::string whole = with_escapes(entry_summary(scene_.now, entry, prefix));
+      std::vector<std::string> lines = wrapped(canvas_.measurer(), whole, Face::Dense, wide);
+      if (lines.size() <= 2 && joined(lines, " ") == whole) return lines;
+    }
+    return {entry_content(scene_.now, entry, prefix, {canvas_.measurer(), Face::Small, wide})};
   }
 
   static const raftpb::Entry* ghost_at(const narration::StateChange* change, std::uint64_t index) {
@@ -282,9 +309,9 @@ class LogPainter {
     return found == removed->entries.end() ? nullptr : &*found;
   }
 
-  bool has_paper_names() const { return canvas_.width() >= px(800); }
-  bool marker_fits() const { return pitch_ >= px(25); }
-  bool is_two_line_cell() const { return cell_height_ >= px(kTallCell); }
+  bool is_two_line_cell() const { return grid_.cell_height >= px(kTallCell); }
+  bool has_two_line_labels() const { return grid_.pitch >= px(2 * kLogTextLine); }
+  bool has_label(double width) const { return grid_.left >= px(width); }
 
   bool is_related(std::uint64_t index) const {
     if (index == links_.entry) return true;
@@ -299,7 +326,11 @@ class LogPainter {
 
   void draw_header() {
     const double end = rows_bottom();
-    const auto* count = compared<CommitCount>(scene_);
+    const std::uint64_t compared = fact() == nullptr ? 0 : compared_column(*fact());
+    const bool is_counted = fact() != nullptr && fact()->as<CommitCount>() != nullptr;
+    const Rect title(px(12), px(3), grid_.left - px(20), px(18));
+    canvas_.write(title, canvas_.fitting({"index", ""}, title.width(), Face::Small), Color::Muted,
+                  Face::Small, Align::Right);
     const std::uint64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->touched;
     const auto anchor =
         static_cast<std::size_t>(std::ranges::find(columns(), followed) - columns().begin());
@@ -307,20 +338,20 @@ class LogPainter {
       const std::uint64_t index = columns()[i];
       const Highlight highlight{.touched = index == followed, .related = is_related(index)};
       related_.push_back(highlight.related);
-      const Rect band(x_of(i) - px(2), px(2), step_, end - px(3));
+      const Rect band(x_of(i) - (grid_.step - grid_.cell_width) / 2, px(2), grid_.step,
+                      end - px(3));
       begin(text("selected column {}", index));
-      const bool is_counted = count != nullptr && count->entry.index == Index(index);
-      if (highlight.related || is_counted) {
-        canvas_.outline(band.adjusted(0, 0, 0, is_counted ? verdict_height_ : 0), kRelatedTint,
-                        Color::None, 1, false);
+      if (highlight.related || index == compared) {
+        const double below = index == compared && is_counted ? verdict_height_ : 0;
+        canvas_.outline(band.adjusted(0, 0, 0, below), kRelatedTint, Color::None, 1, false);
       }
       begin(text("index {}", index));
       if (i > 0 && columns()[i - 1] + 1 != index) {
         canvas_.picture().line(band.top_left(), band.bottom_left(), Color::Frame, 1, true);
       }
       if (i % label_every_ != anchor % label_every_) continue;
-      const double spill = step_ * static_cast<double>(label_every_ - 1) / 2;
-      const Rect label = Rect(band.left() - spill, px(3), step_ + 2 * spill, px(18));
+      const double spill = grid_.step * static_cast<double>(label_every_ - 1) / 2;
+      const Rect label = Rect(band.left() - spill, px(3), grid_.step + 2 * spill, px(18));
       canvas_.write(label.translated(std::min(0.0, canvas_.width() - label.right()), 0),
                     std::to_string(index), highlight.touched ? Color::Accent : Color::Muted,
                     highlight.tint() == Color::None ? Face::Dense : Face::DenseStrong,
@@ -330,8 +361,7 @@ class LogPainter {
 
   std::string progress_of(const LogRow& row) const {
     if (row.progress == nullptr) return {};
-    const char* suffix = has_paper_names() ? "Index" : "";
-    return text("match{} {}, next{} {}", suffix, row.progress->match.value(), suffix,
+    return text("matchIndex {}, nextIndex {}", row.progress->match.value(),
                 row.progress->next.value());
   }
 
@@ -356,18 +386,16 @@ class LogPainter {
               role == "follower" ? progress : role};
     }
     if (progress.empty()) return {term, "commitIndex " + commit_of(row)};
-    return pitch_ >= px(34) ? std::pair(term, progress) : std::pair(progress, term);
+    return has_two_line_labels() ? std::pair(term, progress) : std::pair(progress, term);
   }
 
-  // Words that do not fit get a smaller face, and then a shorter form.
-  void write_status(const LogRow& row, const Rect& at, std::string message, Color color,
+  // Words that do not fit get a smaller face, and then lose their second clause.
+  void write_status(const LogRow& row, const Rect& at, const std::string& message, Color color,
                     Face face) {
-    if (canvas_.text_width(message, face) > at.width()) face = Face::Small;
-    const bool is_progress = row.progress != nullptr && message == progress_of(row);
-    if (is_progress && canvas_.text_width(message, face) > at.width()) {
-      message = text("m {}, n {}", row.progress->match.value(), row.progress->next.value());
-    }
-    canvas_.write(at, message, color, face);
+    const std::string first(until(until(message, ", "), ": "));
+    const std::string brief = message == row.divergence ? "diverged" : "";
+    canvas_.write(at, canvas_.fitting({message, first, brief}, at.width(), Face::Small), color,
+                  face);
   }
 
   // The word for a member's fault; empty if it has none.
@@ -385,42 +413,45 @@ class LogPainter {
                   canvas_.fitting({fault, fault == "partitioned" ? "cut" : "", ""}, below.width(),
                                   Face::Small),
                   Color::Bad, Face::Small);
-    if (row.log.running() == nullptr || !row.log.running()->raft.is_leader() ||
-        (!fault.empty() && !has_two_lines))
-      return;
+    if (row.log.running() == nullptr || (!fault.empty() && !has_two_lines)) return;
+    std::string role = row.log.running()->raft.is_leader() ? "leader" : "";
+    if (row.progress != nullptr && row.progress->is_learner) role = "learner";
     const Rect at = fault.empty() ? below : beside;
-    canvas_.write(at, canvas_.fitting({"leader", ""}, at.width(), Face::Small), Color::Muted,
+    canvas_.write(at, canvas_.fitting({role, ""}, at.width(), Face::Small), Color::Muted,
                   Face::Small);
   }
 
   void draw_member(const LogRow& row, double y) {
     const server::VolatileState* memory = row.log.running();
-    const bool has_two_lines = pitch_ >= px(34);
-    const Rect area(px(12), y, left_ - px(16), pitch_ - 1);
-    const Rect line(area.left(), y + (has_two_lines ? std::max(0.0, cell_height_ / 2 - px(14)) : 0),
-                    area.width(), has_two_lines ? px(15) : std::max(cell_height_, px(13)));
+    const bool has_two_lines = has_two_line_labels();
+    const Rect area(px(12), y, grid_.left - px(16),
+                    std::min(grid_.pitch - 1, grid_.cell_height + px(14)));
+    const Rect line(area.left(),
+                    y + (has_two_lines ? std::max(0.0, grid_.cell_height / 2 - px(14)) : 0),
+                    area.width(), has_two_lines ? px(15) : std::max(grid_.cell_height, px(13)));
     canvas_.write(line, text("n{}", row.no), memory == nullptr ? Color::Muted : Color::Text,
                   Face::Bold);
     const auto [first, second] = status_of(row);
     const bool is_bad =
         memory == nullptr || !row.divergence.empty() || is_partitioned(scene_.now, row.no);
     const bool is_blocked = is_append_blocked(row);
-    if (has_status_) {
+    if (has_label(kFullLabel)) {
       const Rect rest = from_x(line, line.left() + px(23));
       const Rect beside_badge = rest.adjusted(0, 0, is_blocked ? -px(16) : 0, 0);
       write_status(row, beside_badge, first, is_bad ? Color::Bad : Color::Muted,
                    row.no == window_.leader() ? Face::DenseStrong : Face::Dense);
       if (has_two_lines) {
-        write_status(row, rest.translated(0, px(15)), second, Color::Muted, Face::Small);
+        write_status(row, line.translated(0, px(15)), second, Color::Muted, Face::Small);
       }
-    } else if (has_short_status()) {
+    } else if (has_label(kBriefLabel)) {
       write_short_status(row, line, has_two_lines);
     }
     canvas_.picture().item(
         {.area = area,
          .name = text("{}; {}{}{}", state_of(row), first, second.empty() ? "" : "; ", second),
          .ref = {.kind = Ref::Kind::Member, .member = row.no}});
-    if (is_blocked && left_ >= px(80)) draw_blocked(row, {line.right() - px(4), line.centre().y()});
+    if (is_blocked && has_label(kBriefLabel))
+      draw_blocked(row, {line.right() - px(4), line.centre().y()});
   }
 
   std::string state_of(const LogRow& row) const {
@@ -456,12 +487,6 @@ class LogPainter {
     canvas_.picture().icon(Icon::Pause, centre, px(12), Color::Bad);
   }
 
-  double marker_offset() const {
-    if (pitch_ >= px(32)) return 5;
-    if (marker_fits()) return 4.5;
-    return 1;
-  }
-
   void draw_row(const LogRow& row, double y) {
     begin(text("n{} status", row.no));
     draw_member(row, y);
@@ -470,15 +495,15 @@ class LogPainter {
                                       columns().begin());
     };
     const auto span = [&](std::size_t count, double top, double height) {
-      return Rect(left_, top, x_of(count) - left_ - px(4), height);
+      return Rect(grid_.left, top, x_of(count - 1) + grid_.cell_width - grid_.left, height);
     };
     if (const std::size_t count = count_up_to(row.log.first() - 1); count > 0) {
       begin(text("n{} snapshot", row.no));
-      draw_snapshot(row, span(count, y, cell_height_));
+      draw_snapshot(row, span(count, y, grid_.cell_height));
     }
     bool has_cell = count_up_to(row.log.last()) > 0;
     for (std::size_t i = 0; i < columns().size(); ++i) {
-      const Rect at(x_of(i), y, step_ - px(4), cell_height_);
+      const Rect at(x_of(i), y, grid_.cell_width, grid_.cell_height);
       if (const raftpb::Entry* entry = row.log.at(columns()[i])) {
         draw_entry(row, *entry, at, related_[i]);
       } else if (columns()[i] > row.log.last()) {
@@ -487,21 +512,21 @@ class LogPainter {
     }
     canvas_.picture().end_part();
     if (!has_cell && !columns().empty())
-      draw_far_behind(row, span(columns().size(), y, cell_height_));
+      draw_far_behind(row, span(columns().size(), y, grid_.cell_height));
     if (scene_.hides_commit) return;
-    const double below = y + cell_height_ + px(pitch_ >= px(32) ? 3 : 1.5);
+    const double below = y + grid_.cell_height + px(has_markers_ ? 2.5 : 1.5);
     if (const std::size_t count = count_up_to(std::min(row.log.committed(), row.log.last()));
         count > 0) {
       begin(text("n{} commitIndex", row.no));
-      draw_commit_bar(canvas_, span(count, below, px(pitch_ >= px(32) ? 3 : 2)));
+      draw_commit_bar(canvas_, span(count, below, px(has_markers_ ? 3 : 2)));
     }
-    draw_markers(row, below + px(marker_offset()));
+    draw_markers(row, below + px(has_markers_ ? 4.5 : 1));
   }
 
   void draw_markers(const LogRow& row, double y) {
     const server::VolatileState* memory = row.log.running();
     for (std::size_t i = 0; i < columns().size(); ++i) {
-      const Rect cell(x_of(i), y, step_ - px(4), 0);
+      const Rect cell(x_of(i), y, grid_.cell_width, 0);
       // The end of the commit bar stands for lastApplied too, unless that lags.
       if (memory != nullptr && columns()[i] == applied_of(row) &&
           applied_of(row) != row.log.committed()) {
@@ -518,7 +543,7 @@ class LogPainter {
 
   void draw_applied_marker(Point at) {
     canvas_.picture().add({.kind = Shape::Kind::Icon,
-                           .at = Rect::around(at, px(marker_fits() ? 4.5 : 3.4)),
+                           .at = Rect::around(at, px(has_markers_ ? 4.5 : 3.4)),
                            .pen = Color::Muted,
                            .icon = Icon::Arrow,
                            .angle = -90});
@@ -529,16 +554,22 @@ class LogPainter {
     const Highlight highlight{.touched = row.touched != 0 && row.touched <= index};
     canvas_.outline(at, Color::Faint, highlight.touched ? Color::Accent : Color::None, 1, false);
     const std::string label = text("snapshot through {}", index);
+    const std::string start = text("starts at {}", row.log.first());
     canvas_.write(at,
-                  canvas_.fitting({label, "snapshot", "snap", "S"}, at.width() - 2, Face::Small),
+                  canvas_.fitting({"in a snapshot; the log " + start, "the log " + start,
+                                   "snapshot", "snap", "S"},
+                                  at.width() - px(4), Face::Small),
                   Color::Muted, Face::Small, Align::Centre);
     canvas_.picture().item(
         {.area = at, .name = text("n{}: {}{}", row.no, label, highlight.suffix())});
   }
 
   void draw_far_behind(const LogRow& row, const Rect& at) {
-    const std::string label =
+    const auto* need = fact() == nullptr ? nullptr : fact()->as<SnapshotNeed>();
+    std::string label =
         row.log.last() == 0 ? "no entries" : text("\u2190 ends at {}", row.log.last());
+    if (need != nullptr && need->follower == row.no)
+      label = canvas_.fitting({label + ", and needs a snapshot", label}, at.width() - px(4));
     // The dashed line of a fold passes behind the words.
     const double wide = std::min(at.width(), canvas_.text_width(label, Face::Dense) + px(2));
     canvas_.picture().box(Rect(at.left(), at.top(), wide, at.height()), Color::Card);
@@ -573,11 +604,7 @@ class LogPainter {
     return false;
   }
 
-  Color compared_color() const {
-    const bool waits =
-        compared<CommitCount>(scene_) != nullptr || compared<ReadIndexWait>(scene_) != nullptr;
-    return scene_.comparison->held || waits ? Color::Accent : Color::Bad;
-  }
+  Color compared_color() const { return comparison_color(*scene_.comparison); }
 
   // The step looked for an entry that the member does not have.
   void draw_missing(const LogRow& row, std::uint64_t index, const Rect& at) {
@@ -639,10 +666,10 @@ class LogPainter {
 
   // The line below a row: the ghosts of the entries that it had, or what its member refused.
   void draw_change(const narration::StateChange& change, double y) {
-    Rect line(px(12), y, canvas_.width() - px(20), cell_height_);
+    Rect line(px(12), y, canvas_.width() - px(20), grid_.cell_height);
     double x = 0;
     for (std::size_t i = columns().size(); i > 0; --i) {
-      const Rect at(x_of(i - 1), y, step_ - px(4), cell_height_);
+      const Rect at(x_of(i - 1), y, grid_.cell_width, grid_.cell_height);
       const auto* refused = change.as<narration::EntryRefused>();
       if (refused != nullptr && refused->entry.index == Index(columns()[i - 1]))
         x = at.centre().x();
@@ -675,19 +702,21 @@ class LogPainter {
                     is_bad || is_touched ? 1.6 : 1, look.unsynced);
   }
 
-  void write_two_lines(const Rect& at, const std::string& content, const EntryLook& look,
-                       Color ink) {
-    const Color faint = ink == Color::Bad ? ink : Color::Muted;
-    const Rect upper(at.left() + px(2), at.centre().y() - px(12.5), at.width() - px(4), px(12));
+  void write_lines(const Rect& at, const std::vector<std::string>& content, const EntryLook& look,
+                   Color ink) {
+    const auto count = static_cast<double>(content.size() + 1);
+    const double pitch = std::min(px(kLogTextLine), (at.height() - px(1)) / count);
+    Rect line(at.left() + px(2), at.centre().y() - pitch * count / 2, at.width() - px(4), pitch);
     const char* const note = look.refused ? ", refused" : "";
     const std::string title = canvas_.fitting(
         {text("term {}{}", look.term, note), text("t{}{}", look.term, note), "refused"},
-        upper.width(), Face::Small);
-    const double apart = at.height() >= px(34) ? px(has_large_text_ ? 5 : 1.5) : 0;
-    canvas_.write(upper.translated(0, -apart), title, faint, Face::Small, Align::Centre);
-    const double spill = has_large_text_ ? px(4) : 0;
-    canvas_.write(upper.translated(0, px(12.5) + apart).adjusted(0, -spill, 0, spill), content, ink,
-                  has_large_text_ ? Face::Body : Face::Dense, Align::Centre);
+        line.width(), Face::Small);
+    canvas_.write(line, title, ink == Color::Bad ? ink : Color::Muted, Face::Small, Align::Centre);
+    for (const std::string& one : content) {
+      line.translate(0, pitch);
+      canvas_.write(line, one, ink, Face::Dense, Align::Centre);
+      if (look.is_ghost && &one != &content.back()) strike_last_text(canvas_);
+    }
   }
 
   void write_cell(const Rect& at, const raftpb::Entry& entry, const EntryLook& look) {
@@ -697,9 +726,9 @@ class LogPainter {
     const auto content = contents_.find(key_of(entry));
     if (content == contents_.end()) {
       const std::string label = look.refused ? "\u00d7" + term : term;
-      const std::string kind = at.height() < px(26) ? ""
-                                                    : canvas_.fitting({entry_kind(entry), ""},
-                                                                      at.width() - 2, Face::Small);
+      const std::string kind = !is_two_line_cell() ? ""
+                                                   : canvas_.fitting({entry_kind(entry), ""},
+                                                                     at.width() - 2, Face::Small);
       const Rect upper =
           kind.empty() ? at : Rect(at.left(), at.centre().y() - px(12), at.width(), px(12));
       const std::string both = label + " " + entry_kind(entry);
@@ -710,11 +739,11 @@ class LogPainter {
           faint, Face::Small, Align::Centre);
       canvas_.write(upper.translated(0, px(11)), kind, ink, Face::Small, Align::Centre);
     } else if (is_two_line_cell()) {
-      write_two_lines(at, content->second, look, ink);
+      write_lines(at, content->second, look, ink);
     } else {
       canvas_.write(Rect(at.left() + px(5), at.top(), px(26), at.height()), term, faint,
                     Face::Small);
-      canvas_.write(from_x(at, at.left() + px(32)), content->second, ink, Face::Small);
+      canvas_.write(from_x(at, at.left() + px(32)), content->second.front(), ink, Face::Small);
     }
   }
 
@@ -779,7 +808,7 @@ class LogPainter {
                   memory->auth.revision());
     }
     if (refusal != nullptr) return text("refused by n{}: {}", refuser->no, refusal->error);
-    return text("n{} created no revision for it", refuser->no);
+    return text("applied by n{} without a revision", refuser->no);
   }
 
   static bool has_entry(const LogRow& row, const raftpb::Entry& entry) {
@@ -849,10 +878,8 @@ class LogPainter {
                                                          : "used in the last step";
   }
 
-  // In a footer of one line, the legend has the room unless an entry is selected.
-  bool shows_details() const { return links_.entry != 0 || footer_lines_ == 2; }
-
-  void draw_details(Rect line) {
+  // Names the selected entry, or else the one that the step touched, and returns the caption for it.
+  ViewCaption name_entry() {
     const LogRow* followed = window_.followed();
     std::uint64_t index = followed != nullptr ? followed->touched : window_.window_end();
     std::uint32_t no = followed != nullptr ? followed->no : window_.leader();
@@ -862,34 +889,21 @@ class LogPainter {
       no = scene_.selected.member;
     }
     const LogRow* row = window_.row_with(index, no);
-    if (row == nullptr) return;
+    if (row == nullptr) return {};
     const raftpb::Entry& entry = *row->log.at(index);
     const bool is_followed = row == followed && index == row->touched;
     const std::string title = text("Entry {}", index);
     const std::string how = is_followed ? describe_touch(*row, entry) + "; " : "";
     const std::string refusal = refusal_of(entry);
     const std::string share = outcome_of(*row, entry);
-    const std::string outcome = refusal.empty() ? share : refusal;
     const std::string summary = entry_summary(scene_.now, entry);
-    canvas_.picture().item(
-        {.area = line,
-         .name = text("{}, term {}: {}; {}{}{}", title, entry.term.value(), summary, how, share,
-                      refusal.empty() ? "" : "; " + refusal)});
-    if (!shows_details()) return;
-    line = from_x(line, canvas_.write(line, title, Color::Text, Face::LabelStrong) + px(10));
-    const double spare = std::max(line.width() * (refusal.empty() ? 0.45 : 0.7),
-                                  line.width() - canvas_.text_width(summary, Face::Dense) - px(14));
-    const std::string first_clause = outcome.substr(0, outcome.find_first_of(",:"));
-    const std::string right = canvas_.fitting(
-        {refusal.empty() ? how + outcome : outcome, outcome, first_clause, ""}, spare);
-    canvas_.write(line, right, refusal.empty() ? Color::Muted : Color::Bad, Face::Dense,
-                  Align::Right);
-    line.set_width(line.width() - canvas_.text_width(right, Face::Dense) - px(12));
-    const std::string verb = summary.substr(0, summary.find(' ') + 1);
-    const double available_width = line.width() - canvas_.text_width(verb, Face::Dense) - 2;
-    canvas_.write(line,
-                  verb + elide_middle(summary.substr(verb.size()),
-                                      {*scene_.metrics.measurer, Face::Dense, available_width}));
+    footer_.name(text("{}, term {}: {}; {}{}{}", title, entry.term.value(), summary, how, share,
+                      refusal.empty() ? "" : "; " + refusal));
+    const double wide = footer_.has_band() ? canvas_.width() - px(110) : footer_.line().width() / 2;
+    const std::string content = elide_middle(summary, {canvas_.measurer(), Face::Label, wide});
+    if (!refusal.empty()) return {text("{}: {}. It is {}.", title, content, refusal), Color::Bad};
+    const std::string done = is_followed ? text(" It was {}.", describe_touch(*row, entry)) : "";
+    return {text("{}, {}, is {}.{}", title, content, share, done), Color::Text};
   }
 
   bool has_request(std::uint64_t index) const {
@@ -932,20 +946,23 @@ class LogPainter {
 
   void draw_footer() {
     if (columns().empty() && !scene_.view.filter.empty()) {
-      canvas_.empty_state(Rect(left_, top_, canvas_.width() - left_, bottom_ - top_),
-                          "No entry matches.", "Type part of a key or value, or an index.");
+      canvas_.empty_state(
+          Rect(Point(grid_.left, px(kLogHeader)), Point(canvas_.width(), rows_bottom())),
+          "No entry matches.", "Type part of a key or value, or an index.");
     }
-    if (footer_lines_ == 0) return;
-    Rect tools = canvas_.line_at(canvas_.height() - px(kLogFooterLine + 1), px(kLogFooterLine));
-    canvas_.controls(tools);
-    if (tools.width() >= px(260)) {
-      const double wide = px(links_.entry != 0 && footer_lines_ == 1 ? 66 : 130);
-      const Rect field(tools.right() - wide, tools.top(), wide, px(21));
-      canvas_.field({field, "filter", scene_.view.filter, "Key, value or index"}, {});
-      tools.set_right(field.left() - px(10));
-    }
-    draw_details(footer_lines_ == 2 ? canvas_.line_at(bottom_ + px(3), px(kLogFooterLine)) : tools);
-    if (footer_lines_ == 2 || !shows_details()) draw_legend(tools);
+    if (footer_.has_tools()) canvas_.controls(footer_.line());
+    footer_.draw_filter(scene_.view.filter, "Key, value or index");
+    const ViewCaption entry = name_entry();
+    const ViewCaption change = change_caption(scene_, ChangeView::Logs);
+    const ViewCaption reason = comparison_caption(fact());
+    footer_.name(change.text);
+    footer_.name(reason.text);
+    ViewCaption caption = scene_.comparison != nullptr || change.empty() ? reason : change;
+    const bool is_selected = links_.entry != 0 && scene_.comparison == nullptr;
+    if (is_selected || (caption.empty() && footer_.has_band())) caption = entry;
+    // The verdict says as much as the caption, so in a low panel the legend keeps its line.
+    if (footer_.has_band() || is_selected) footer_.write(caption);
+    draw_legend(footer_.line());
   }
 
   std::string subtitle() const {
@@ -957,26 +974,20 @@ class LogPainter {
 
   const Scene& scene_;
   Canvas canvas_;
+  ViewFooter footer_;
   LogWindow window_;
   SelectionLinks links_;
-  std::map<CellKey, std::string> contents_;  // empty unless the cells are wide
+  std::optional<Comparison> standing_;
+  std::map<CellKey, std::vector<std::string>> contents_;  // empty unless the cells are wide
   std::map<CellKey, std::string> summaries_;
   std::set<std::uint32_t> noted_;  // the members whose change has a line of its own
   std::vector<bool> related_;      // by column
-  std::size_t first_row_ = 0;
+  LogGrid grid_;
   std::size_t row_count_ = 0;
   std::size_t label_every_ = 1;
-  int footer_lines_ = 0;
-  double top_ = 0;
-  double bottom_ = 0;
-  double left_ = 0;
-  double pitch_ = 0;
-  double step_ = 0;
-  double cell_height_ = 0;
   double verdict_height_ = 0;
-  bool has_status_ = true;
+  bool has_markers_ = false;      // there is room for them below the commit bars
   bool is_usually_tall_ = false;  // the cells have two lines, unless changes take their room
-  bool has_large_text_ = false;
   // The legend explains only what is drawn.
   bool has_snapshot_ = false;
   bool has_blocked_ = false;
@@ -990,7 +1001,8 @@ class LogPainter {
 }  // namespace
 
 Picture draw_raft_logs(const Scene& scene) {
-  return LogPainter(scene).draw();
+  return draw_fitted(scene, {[](const Scene& one) { return LogPainter(one).natural_size(); },
+                             [](const Scene& one) { return LogPainter(one).draw(); }});
 }
 
 }  // namespace orrery::scene

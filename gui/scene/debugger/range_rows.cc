@@ -182,7 +182,10 @@ class RangeRowPainter {
         [&](const Rect& at) { draw_whisker(at.left(), at.right(), at.centre().y(), Color::Text); });
     const Rect above(Point(line.left(), line.top()), Point(bars_.right() + px(4), line.bottom()));
     if (!has_lookup()) {
-      canvas_.write(from_x(above, bars_.left()), "keys, in order", Color::Muted, Face::Small);
+      const Rect at = from_x(above, bars_.left());
+      canvas_.write(at,
+                    canvas_.fitting({"keys, in order", "keys", ""}, at.width() - 1, Face::Small),
+                    Color::Muted, Face::Small);
       return;
     }
     const BytesView key = lookup_.key.view();
@@ -210,6 +213,10 @@ class RangeRowPainter {
 };
 
 }  // namespace
+
+double range_rows_height(const Canvas& canvas, std::size_t count) {
+  return canvas.px(kRangeRowsHeader + kTightRangeRow * static_cast<double>(count));
+}
 
 void draw_range_rows(Canvas& canvas, const Rect& area, std::vector<RangeRow> rows,
                      const std::vector<TreeNode>& nodes, const TreeLookup& lookup,

@@ -18,6 +18,9 @@ struct RangeRow {
   bool is_subject = false;  // of the step, of the selection, or of a walk through the lookup
 };
 
+// The least height of so many rows.
+double range_rows_height(const Canvas& canvas, std::size_t count);
+
 // Rows that find no room are left out, first those that the lookup did not visit.
 void draw_range_rows(Canvas& canvas, const Rect& area, std::vector<RangeRow> rows,
                      const std::vector<TreeNode>& nodes, const TreeLookup& lookup,

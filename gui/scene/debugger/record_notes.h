@@ -1,4 +1,4 @@
-// Writes a few words at the records of Revisions: why a read takes one, and why a compaction keeps or drops it.
+// Places the records of Revisions, and writes at each why a compaction keeps or drops it.
 #pragma once
 
 #include <string>
@@ -8,18 +8,16 @@
 
 namespace orrery::scene {
 
-// At a text size of 100 %: the greatest height of a record's box, and the least of a row with a note below it.
-inline constexpr double kRecordBox = 22;
-inline constexpr double kRowWithNote = 44;
+// The height of a row with a note below its records, at a text size of 100 %.
+inline constexpr double kRowWithNote = 42;
 
-struct RecordNote {
-  std::vector<std::string> labels;  // longest first
-  Color color = Color::Muted;
-};
-
-// Writes the first label that fits below the record, or else beside it.
-void draw_record_note(Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid,
-                      std::size_t row, std::int64_t revision, RecordNote note);
+// The room between a record's box and the edges of its column.
+double record_inset(const Canvas& canvas, const RevisionGrid& grid);
+// requires: the window is not filtered
+Rect record_box(const Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid,
+                std::size_t row, std::int64_t revision);
+// The same in the column that begins at `x`.
+Rect record_box(const Canvas& canvas, const RevisionGrid& grid, std::size_t row, double x);
 
 // Empty if no compaction concerns the record. The words describe the key's history, and the outcome is the record's
 // state, so a reason is left out where a bug or a student's function has decided otherwise.

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 
 namespace orrery::scene {
@@ -11,24 +13,32 @@ namespace {
 // Lengths are in pixels at a text size of 100 %.
 constexpr double kAxisFold = 16;
 constexpr double kNarrowAxisColumn = 24;
-constexpr double kWideAxisColumn = 44;
-constexpr double kColumnsOfAWideAxis = 12;
+constexpr double kWideAxisColumn = 96;
 constexpr std::int64_t kFirstWrite = 2;  // revision 1 is the empty store
 
 }  // namespace
 
-RevisionAxis::RevisionAxis(Canvas& canvas, const Rect& area, std::int64_t newest,
-                           std::int64_t compacted, const std::vector<std::int64_t>& wanted)
+void draw_axis_title(Canvas& canvas, const Rect& line, BytesView prefix) {
+  const std::string title = canvas.fitting({"revision", ""}, line.width(), Face::Small);
+  canvas.write(line, title, Color::Muted, Face::Small, Align::Right);
+  if (prefix.empty()) return;
+  const Rect rest = line.adjusted(0, 0, -canvas.text_width(title, Face::Small) - canvas.px(8), 0);
+  if (rest.width() <= 0) return;
+  canvas.write(
+      rest, elide_middle(key_text(prefix), {canvas.measurer(), Face::MonoSmall, rest.width() - 1}),
+      Color::Muted, Face::MonoSmall);
+}
+
+RevisionAxis::RevisionAxis(Canvas& canvas, const Rect& area, const AxisContent& content)
     : canvas_(canvas),
       area_(area),
-      newest_(newest),
-      compacted_(compacted),
+      newest_(content.newest),
+      compacted_(content.compacted),
       gap_(canvas.px(kAxisFold)) {
-  // The width must not depend on the number of revisions, or each write would move them all.
-  step_ = std::max(canvas.text_width(std::to_string(newest), Face::DenseStrong) + canvas.px(8),
-                   std::clamp(area.width() / kColumnsOfAWideAxis, canvas.px(kNarrowAxisColumn),
-                              canvas.px(kWideAxisColumn)));
-  choose(wanted);
+  step_ = std::max(canvas.text_width(std::to_string(newest_), Face::DenseStrong) + canvas.px(8),
+                   std::clamp(area.width() / static_cast<double>(content.slots) - 1e-6,
+                              canvas.px(kNarrowAxisColumn), canvas.px(kWideAxisColumn)));
+  choose(content.wanted);
   now_ = area.left();
   std::int64_t next = kFirstWrite;
   for (auto& [revision, x] : columns_) {
@@ -81,7 +91,26 @@ void RevisionAxis::draw_ground() const {
   picture.line({now_, area_.top()}, {now_, area_.bottom()}, Color::Wire, 1);
 }
 
-void RevisionAxis::draw_parts(const Rect& line) const {
+void RevisionAxis::draw_keys(const Rect& line, const backend::Backend& backend,
+                             BytesView prefix) const {
+  std::map<double, std::string> labels;
+  for (const auto& [revision, x] : columns_) {
+    const std::vector<mvccpb::KeyValue> changes = changes_of(backend, revision, 2);
+    if (changes.empty()) continue;
+    const BytesView key = changes.front().key.view();
+    const bool has_prefix = key.size() > prefix.size() && key.starts_with(prefix);
+    labels[x] = key_text(key.substr(has_prefix ? prefix.size() : 0)) +
+                (changes.size() > 1 ? ",\u2026" : "");
+    // Keys that are cut to a few letters would all look alike.
+    if (canvas_.text_width(labels[x], Face::MonoSmall) > step_ - canvas_.px(5)) return;
+  }
+  for (const auto& [x, label] : labels)
+    canvas_.write(Rect(x, line.top(), step_, line.height()), label, Color::Muted, Face::MonoSmall,
+                  Align::Centre);
+}
+
+void RevisionAxis::draw_parts(const Rect& line, const backend::Backend& backend,
+                              BytesView prefix) const {
   const double pad = canvas_.px(5);
   const auto write = [&](double from, double to, const std::vector<std::string>& labels,
                          Color color, Align align) {
@@ -90,18 +119,16 @@ void RevisionAxis::draw_parts(const Rect& line) const {
                   align);
   };
   canvas_.picture().begin({.name = "parts of the history", .quiet = true});
-  write(now_, line.right(), {text("now: revision {}", newest_), "now", ""}, Color::Muted,
-        Align::Left);
-  if (!has_line()) return;
+  if (!has_line()) return draw_keys(line, backend, prefix);
   const double x = x_of(compacted_);
   write(line.left(), x, {text("compacted below {}", compacted_), "compacted", ""}, Color::Muted,
         Align::Right);
-  write(x, now_, {text("history begins at {}", compacted_), text("from {}", compacted_), ""},
-        Color::Text, Align::Left);
+  write(x, now_, {text("history begins at {}", compacted_), "history", ""}, Color::Text,
+        Align::Left);
 }
 
-void RevisionAxis::draw_numbers(const Rect& line, std::uint32_t member, std::int64_t subject,
-                                Color color) const {
+void RevisionAxis::draw_numbers(const Rect& line, std::uint32_t member,
+                                const std::map<std::int64_t, Color>& colors) const {
   std::int64_t next = kFirstWrite;
   for (const auto& [revision, x] : columns_) {
     canvas_.picture().begin({.name = text("axis {}", revision), .quiet = true});
@@ -113,8 +140,8 @@ void RevisionAxis::draw_numbers(const Rect& line, std::uint32_t member, std::int
     }
     next = revision + 1;
     const Rect at(x, line.top(), step_, line.height());
-    const bool is_subject = revision == subject;
-    canvas_.write(at, std::to_string(revision), is_subject ? color : Color::Muted,
+    const bool is_subject = colors.contains(revision);
+    canvas_.write(at, std::to_string(revision), is_subject ? colors.at(revision) : Color::Muted,
                   is_subject ? Face::DenseStrong : Face::Dense, Align::Centre);
     canvas_.picture().item({.area = at.adjusted(1, 1, -1, -1),
                             .name = text("Revision {}", revision),

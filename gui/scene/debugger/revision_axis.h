@@ -10,11 +10,20 @@
 
 namespace orrery::scene {
 
+// Names the axis at the right end of `line`, after the prefix that the rows' keys leave out.
+void draw_axis_title(Canvas& canvas, const Rect& line, BytesView prefix);
+
+// What the axis has to show.
+struct AxisContent {
+  std::int64_t newest = 0;
+  std::int64_t compacted = 0;  // 0 or less if there was no compaction
+  std::int64_t slots = 0;      // how many columns share the width, if they are not too narrow then
+  std::vector<std::int64_t> wanted = {};  // the most important first
+};
+
 class RevisionAxis {
  public:
-  // `wanted` has the most important revisions first. `compacted` is 0 or less if there was no compaction.
-  RevisionAxis(Canvas& canvas, const Rect& area, std::int64_t newest, std::int64_t compacted,
-               const std::vector<std::int64_t>& wanted);
+  RevisionAxis(Canvas& canvas, const Rect& area, const AxisContent& content);
 
   // The left edge of each revision's column.
   const std::map<std::int64_t, double>& columns() const { return columns_; }
@@ -27,14 +36,15 @@ class RevisionAxis {
 
   // The shade of the compacted revisions, and the lines at the compaction and at now.
   void draw_ground() const;
-  // The names of those three parts.
-  void draw_parts(const Rect& line) const;
-  // `subject` is highlighted, in `color`.
-  void draw_numbers(const Rect& line, std::uint32_t member, std::int64_t subject,
-                    Color color) const;
+  // The two sides of the compaction's line, or else the key that each revision wrote.
+  void draw_parts(const Rect& line, const backend::Backend& backend, BytesView prefix) const;
+  // `colors` has the revisions to highlight.
+  void draw_numbers(const Rect& line, std::uint32_t member,
+                    const std::map<std::int64_t, Color>& colors) const;
 
  private:
   void choose(const std::vector<std::int64_t>& wanted);
+  void draw_keys(const Rect& line, const backend::Backend& backend, BytesView prefix) const;
   double width_of_columns() const;
   bool has_line() const { return compacted_ > 0 && !columns_.empty(); }
 

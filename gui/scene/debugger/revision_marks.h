@@ -1,11 +1,15 @@
-// Draws a change into the Revisions view: a line at the revision that a read sees, with the records that it found, or
-// the record that decided a compare.
+// Draws a step into the Revisions view: the revision that a read sees, the record that decided a compare, or the
+// records that a catch-up scans. The result for each key stands in a column at the right.
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/debugger/revision_window.h"
 #include "narration/state_change.h"
 
@@ -22,6 +26,7 @@ struct RevisionGrid {
   double top = 0;
   double pitch = 0;
   double bottom = 0;
+  double results = 0;  // the left edge of their column; 0 if there is none
 
   // The left edge of a revision's column. requires: the window is not filtered
   double x_of(const RevisionWindow& window, std::int64_t revision) const {
@@ -30,7 +35,41 @@ struct RevisionGrid {
   }
 };
 
-// requires: window.has_mark()
-void draw_revision_change(Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid);
+// What the step did with a record.
+enum class RecordRole : std::uint8_t { Plain, Taken, Ignored };
+
+// Whether a round of catching up has scanned the history, and is sending what it found.
+bool is_scanning(const RevisionWindow& window);
+
+// A value in quotes, so that it cannot be mistaken for a revision.
+std::string quoted_value(BytesView value, BytesView neighbor, const LabelSpace& space);
+
+class RevisionMarks {
+ public:
+  RevisionMarks(Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid);
+
+  RecordRole role_of(const KeyLine& row, const KeyRecord& record) const;
+  // Before and after the records.
+  void draw_behind();
+  void draw_on_top();
+
+ private:
+  double y_of(std::size_t row) const;
+  double x_of(std::int64_t revision) const { return grid_.x_of(window_, revision); }
+  Rect tag_line() const;
+  void draw_read(const narration::RevisionRead& read);
+  void draw_read_of_key(std::size_t index, std::int64_t revision, double x);
+  void draw_compare(const narration::CompareFailed& finding, bool holds);
+  void draw_scan();
+  void write_result_heading(const std::string& heading);
+  void write_result(std::size_t row, const std::string& result, Color color);
+
+  Canvas& canvas_;
+  const RevisionWindow& window_;
+  const RevisionGrid& grid_;
+  const narration::RevisionRead* read_ = nullptr;
+  const watch::SyncRound* round_ = nullptr;        // that has scanned, and is sending
+  std::map<Blob, std::set<std::int64_t>> events_;  // of that round, for the keys in sight
+};
 
 }  // namespace orrery::scene

@@ -194,6 +194,10 @@ void RevisionWindow::find_missing_writes() {
   }
 }
 
+std::size_t RevisionWindow::key_count() const {
+  return memory_ != nullptr ? memory_->store.index().size() : on_disk_->by_key.size();
+}
+
 const mvcc::CompactionJob* RevisionWindow::job() const {
   return running_job(memory_);
 }

@@ -67,6 +67,8 @@ class RevisionWindow {
 
   const server::VolatileState* running() const { return memory_; }
   const backend::Backend* backend() const { return backend_; }  // null if it cannot be read
+  // In the index, or in the file. It is known before choose().
+  std::size_t key_count() const;
   std::int64_t newest() const { return newest_; }
   std::int64_t compacted() const { return compacted_; }  // 0 if never
   std::int64_t first() const { return first_; }

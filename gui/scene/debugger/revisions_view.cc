@@ -1,40 +1,50 @@
 // The Revisions view: one row for each key and one column for each revision of one member's MVCC
-// store, with the compaction line and the selected key's keyIndex.
+// store, with the compaction line and the marks of the last step (revision_marks.h).
 #include <algorithm>
 #include <cmath>
+#include <ranges>
+#include <utility>
 
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
-#include "gui/scene/base/word_wrap.h"
 #include "gui/scene/changes/change_marks.h"
 #include "gui/scene/comparisons/comparison_text.h"
 #include "gui/scene/debugger/compaction_bar.h"
 #include "gui/scene/debugger/compared_revisions_view.h"
 #include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/record_notes.h"
+#include "gui/scene/debugger/revision_axis.h"
 #include "gui/scene/debugger/revision_marks.h"
 #include "gui/scene/debugger/revision_window.h"
+#include "gui/scene/debugger/view_footer.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_status.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
 
 // Lengths are in pixels at a text size of 100 %.
 constexpr double kRevisionHeader = 26;
+constexpr double kTightRevisionRow = 18;
 constexpr double kRevisionRow = 19.5;
+constexpr double kFoldedRevisionRow = 24;  // if not all keys fit anyway
+constexpr double kNaturalRevisionRow = 34;
+constexpr double kRoomyRevisionRow = 70;
 constexpr double kRevisionColumn = 52;
-constexpr double kColumnWithValue = 84;
 constexpr double kColumnWithField = 68;  // has room for one field of a long value
-constexpr double kRevisionFooterLine = 23;
-constexpr double kHeightForBar = 140;
-constexpr double kHeightForLegend = 340;
+constexpr double kWidestValue = 110;
+constexpr double kResultColumn = 68;
+constexpr double kKeyColumn = 104;  // has room for the title of a compaction's bar
+constexpr double kNarrowKeyColumn = 70;
+constexpr double kRowsBeforeCaption = 8;
+constexpr double kColumnsBeforeResults = 6;
 constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
 constexpr std::size_t kListedGenerations = 3;
 
-constexpr int kShortHistory = 24;  // revisions
-constexpr double kRoomyRevisionRow = 52;
+constexpr std::int64_t kShortHistory = 24;  // revisions
 
 constexpr const char* kGoneExplanation = "; gone: the compaction deleted it";
 
@@ -43,17 +53,18 @@ struct RecordLook {
   Color pen = Color::Wire;
   Color ink = Color::Text;
   bool dashed = false;
-  const char* word = "";         // follows the value in the cell, if there is room
+  const char* word = "";         // for the legend
   const char* explanation = "";  // for the tooltip
 };
 
-RecordLook look_of(const KeyRecord& record, bool is_new) {
+RecordLook look_of(const KeyRecord& record, RecordRole role) {
   switch (record.state) {
     case KeyRecord::State::Kept:
       return {Color::Card, Color::Text, Color::Text, false, "kept", "; the compaction keeps it"};
     case KeyRecord::State::Pending:
-      return {Color::Card, Color::Frame, Color::Text,
-              true,        "pending",    "; pending: a later batch of the compaction deletes it"};
+      return {Color::Card,     Color::Frame,
+              Color::Text,     true,
+              "to be deleted", "; pending: a later batch of the compaction deletes it"};
     case KeyRecord::State::Gone:
       if (record.has_just_gone)
         return {kTouchedTint, Color::Accent, Color::Accent, true, "", kGoneExplanation};
@@ -64,7 +75,8 @@ RecordLook look_of(const KeyRecord& record, bool is_new) {
               "lost",          "; acknowledged to a client, but this member has no record of it"};
     case KeyRecord::State::Stored: break;
   }
-  if (is_new) return {kTouchedTint, Color::Accent};
+  if (role == RecordRole::Taken) return {kTouchedTint, Color::Accent, Color::Accent};
+  if (role == RecordRole::Ignored) return {Color::Card, Color::Faint, Color::Frame};
   return record.tombstone ? RecordLook{Color::Faint, Color::Wire, Color::Muted} : RecordLook();
 }
 
@@ -87,10 +99,64 @@ std::string generations_text(const mvcc::KeyIndex& index, std::size_t listed) {
   return joined(out, " ");
 }
 
+// The widths that the keys and the values need, judged by the latest records and the first keys of the index.
+std::pair<double, double> needed_widths(const Canvas& canvas, const backend::Backend& backend,
+                                        const server::VolatileState* memory, std::int64_t newest) {
+  std::vector<Blob> keys;
+  double values = canvas.px(34);
+  for (std::int64_t at = newest; at > std::max<std::int64_t>(1, newest - kShortHistory); --at) {
+    for (const mvccpb::KeyValue& kv : changes_of(backend, at, 2)) {
+      keys.push_back(kv.key);
+      const std::string label =
+          mvcc::is_tombstone(kv) ? "del" : text("\"{}\"", value_label(kv.value));
+      values = std::max(values, canvas.text_width(label, Face::Dense) + canvas.px(12));
+    }
+  }
+  if (memory != nullptr) {
+    for (const auto& [key, index] : memory->store.index().keys()) {
+      if (std::cmp_greater(keys.size(), 3 * kShortHistory)) break;
+      keys.push_back(key.blob());
+    }
+  }
+  const std::vector<BytesView> views(std::from_range, keys | std::views::transform(&Blob::view));
+  const Bytes prefix = shared_prefix(views);
+  double width = std::clamp(canvas.width() - canvas.px(kColumnsBeforeResults * kRevisionColumn + 8),
+                            canvas.px(kNarrowKeyColumn), canvas.px(kKeyColumn));
+  if (!prefix.empty()) width = canvas.text_width(key_text(prefix), Face::MonoSmall) + canvas.px(74);
+  for (const BytesView key : views) {
+    width =
+        std::max(width, canvas.text_width(key_text(key.substr(prefix.size())), Face::MonoStrong) +
+                            canvas.px(22));
+  }
+  return {width, std::min(values, canvas.px(kWidestValue))};
+}
+
+NaturalSize natural_size_of_revisions(const Scene& scene) {
+  const server::VolatileState* memory = sim::find_running(scene.now, scene.member);
+  if (memory != nullptr && newest_revision(*memory) > kShortHistory) return {};
+  const SelectionLinks none;
+  const RevisionWindow window(scene, none);
+  if (window.backend() == nullptr || window.last_possible() > kShortHistory) return {};
+  const Canvas canvas(scene);
+  const auto [keys, values] = needed_widths(canvas, *window.backend(), memory, window.newest());
+  const double wide = keys + canvas.px(kResultColumn + 8) +
+                      std::min(values, canvas.px(kColumnWithField)) *
+                          static_cast<double>(window.last_possible() - 1);
+  const auto rows = static_cast<double>(window.key_count());
+  const double rest = kRevisionHeader + kRevisionTagLine + kCaptionBand + kToolsLine + 4;
+  const double high = window.compaction() ? rest + kCompactionBarLine + rows * kRowWithNote
+                                          : rest + rows * kNaturalRevisionRow;
+  return {.whole = {{wide, canvas.px(high)}, {wide, canvas.px(rest + rows * kFoldedRevisionRow)}}};
+}
+
 class RevisionPainter {
  public:
   explicit RevisionPainter(const Scene& scene)
-      : scene_(scene), canvas_(scene), links_(link_selection(scene)), window_(scene, links_) {}
+      : scene_(scene),
+        canvas_(scene),
+        footer_(canvas_),
+        links_(link_selection(scene)),
+        window_(scene, links_) {}
 
   Picture draw() {
     if (window_.backend() == nullptr) {
@@ -106,9 +172,6 @@ class RevisionPainter {
       draw_grid();
     }
     canvas_.picture().end_part();
-    canvas_.field(
-        {Rect(px(10), px(2), left_ - px(18), px(21)), "filter", scene_.view.filter, "Filter keys"},
-        prefix_.empty() ? "" : key_text(prefix_));
     draw_footer();
     record_framing();
     return canvas_.finish(subtitle());
@@ -124,7 +187,6 @@ class RevisionPainter {
                                     : std::ranges::lower_bound(columns, revision) - columns.begin();
     return left_ + step_ * static_cast<double>(column + (has_earlier() ? 1 : 0));
   }
-  bool has_legend() const { return canvas_.height() >= px(kHeightForLegend); }
   bool has_earlier() const {
     if (!window_.is_filtered()) return window_.first() > 2;
     return std::ranges::any_of(window_.rows(),
@@ -132,50 +194,56 @@ class RevisionPainter {
   }
   double y_of(std::size_t row) const { return top_ + pitch_ * static_cast<double>(row); }
 
-  int base_line_count(double high) const {
-    if (high >= px(280)) return 2;
-    if (high >= px(110)) return 1;
-    return 0;
-  }
-
-  bool has_bar() const {
-    return window_.compaction() && !window_.compaction()->batches.empty() &&
-           canvas_.height() >= px(kHeightForBar);
-  }
   bool shows_compaction_notes() const {
-    return window_.compaction() && !window_.has_mark() && !window_.is_filtered();
+    return window_.compaction() && !window_.has_mark() && !is_scanning(window_) &&
+           !window_.is_filtered();
   }
-  double bar_height() const { return has_bar() ? px(kCompactionBarLine) : 0; }
+  double bar_height() const { return has_bar_ ? px(kCompactionBarLine) : 0; }
 
   void record_framing() {
     Framing& framing = canvas_.picture().framing;
     framing.label_width = left_;
     framing.columns = window_.columns();
     for (const KeyLine& row : window_.rows()) framing.keys.emplace_back(row.key.view());
-    framing.shows_compaction = window_.compaction().has_value();
+    framing.has_band = window_.compaction().has_value();
+  }
+
+  void hand_out_height() {
+    ViewRoom room(canvas_.height());
+    room.need(px(kRevisionHeader + 2 * kTightRevisionRow + 4));
+    footer_.take_tools(room);
+    room.need(px(kRevisionTagLine));
+    has_bar_ = window_.compaction() && !window_.compaction()->batches.empty() &&
+               room.take(px(kCompactionBarLine));
+    const double rows =
+        std::clamp(static_cast<double>(window_.key_count()), 2.0, kRowsBeforeCaption);
+    room.need(px(kTightRevisionRow * (rows - 2)));
+    footer_.take_caption(room);
+    top_ = px(kRevisionHeader);
+    bottom_ = footer_.top() - px(2);
   }
 
   void lay_out() {
-    const double high = canvas_.height();
-    const int base_lines = base_line_count(high);
+    hand_out_height();
     notice_ = notice();
-    const bool has_notice_line = high >= px(has_bar() ? 280 : 200) && !notice_.empty();
-    footer_lines_ = base_lines + (has_notice_line ? 1 : 0) + (has_legend() ? 1 : 0);
-    top_ = px(kRevisionHeader);
-    bottom_ = high - px(kRevisionFooterLine) * footer_lines_ - px(4);
-    const double preferred_pitch =
-        px(std::clamp(kRevisionRow * scene_.view.zoom_factor(), 18.0, kRoomyRevisionRow));
-    const double free = bottom_ - top_ - px(2) - bar_height();
-    // The rows move closer together to make room for the tag of a change.
-    const double for_rows = free - px(window_.has_mark() ? kRevisionTagLine : 0);
-    const double rows =
-        std::max(1.0, std::floor(std::min(free / std::min(preferred_pitch, high / 7 + px(4)),
-                                          for_rows / px(18))));
-
+    const double free = bottom_ - top_ - bar_height();
+    const auto keys = static_cast<double>(window_.key_count());
+    // The line of a step's tag stays free, so that the rows hold still, unless they are short of room.
+    const bool has_tag = window_.has_mark() || is_scanning(window_) || footer_.has_band();
+    const double for_rows = free - px(has_tag ? kRevisionTagLine : 0);
+    const bool folds = footer_.has_band() && keys * px(kRevisionRow) > for_rows;
+    const double preferred =
+        px(std::clamp((folds ? kFoldedRevisionRow : kRevisionRow) * scene_.view.zoom_factor(),
+                      kTightRevisionRow, kRoomyRevisionRow));
+    const double rows = std::max(1.0, std::floor(std::min((folds ? for_rows : free) / preferred,
+                                                          for_rows / px(kTightRevisionRow))));
     const std::int64_t columns = lay_out_columns();
     window_.choose(columns, static_cast<std::size_t>(rows));
     const auto used = static_cast<double>(std::max<std::size_t>(1, window_.rows().size()));
     pitch_ = std::min(px(kRoomyRevisionRow), for_rows / used);
+    // Notes reach below the last row.
+    if (!has_tag && shows_compaction_notes())
+      pitch_ = std::min(pitch_, std::max(px(kTightRevisionRow), (free - px(12)) / used));
     const auto page = static_cast<std::int64_t>(rows);
     canvas_.scroll_rows({static_cast<std::int64_t>(window_.first_row()), 0,
                          static_cast<std::int64_t>(window_.row_total()) - page, page});
@@ -191,24 +259,6 @@ class RevisionPainter {
     if (scene_.view.column) gestures["right"] = "follow";
   }
 
-  // The widths that the keys and the values of a short history need. A long one takes what it can get.
-  std::pair<double, double> needed_widths() const {
-    if (window_.last_possible() > kShortHistory) return {px(340), px(kRevisionColumn)};
-    RevisionWindow all(scene_, links_);
-    all.choose(kShortHistory, kShortHistory);
-    double keys = px(canvas_.width() < px(420) ? 64 : 110);
-    double values = px(34);
-    for (const KeyLine& row : all.rows()) {
-      keys = std::max(keys, canvas_.text_width(key_text(row.key), Face::MonoStrong) + px(22));
-      for (const auto& [revision, record] : row.records) {
-        values =
-            std::max(values, canvas_.text_width(value_label(record.value), Face::Small) + px(8));
-      }
-    }
-    return {keys, std::min(values,
-                           px(values > px(kColumnWithValue) ? kColumnWithField : kRevisionColumn))};
-  }
-
   // Of the run beside this one, if that has more.
   std::int64_t revision_count() const {
     const server::VolatileState* beside =
@@ -217,17 +267,27 @@ class RevisionPainter {
                                    beside == nullptr ? 0 : beside->store.current_revision() - 1});
   }
 
+  // The column of results is there from step to step, so that a result moves nothing.
+  double columns_width(double left) const {
+    ViewRoom room(canvas_.width() - left - px(8));
+    room.need(px(kColumnsBeforeResults * kRevisionColumn));
+    room.take(px(kResultColumn));
+    return room.left() + px(kColumnsBeforeResults * kRevisionColumn);
+  }
+
   // The width of the keys, and how many columns fit beside them.
   std::pair<double, std::int64_t> choose_zoom() const {
     const Framing* held = scene_.held_framing();
     if (held != nullptr && held->slots > 0) return {held->label_width, held->slots};
-    const auto [keys, values] = needed_widths();
-    const double left = std::min(keys, std::clamp(canvas_.width() * 0.32, px(110), px(340)));
-    const double free = canvas_.width() - left - px(8);
+    const auto [keys, values] =
+        needed_widths(canvas_, *window_.backend(), window_.running(), window_.newest());
+    const double left = std::min(keys, std::max(canvas_.width() * 0.32, px(kKeyColumn)));
+    const double free = columns_width(left);
     // A short history or a wide panel leaves room for the values.
-    const double roomy = std::min(px(96), free / static_cast<double>(revision_count()));
+    const double roomy = std::min(px(kWidestValue), free / static_cast<double>(revision_count()));
+    const double least = px(values >= px(kWidestValue) ? kColumnWithField : kRevisionColumn);
     const double base =
-        std::max(roomy, free >= px(700) && values >= px(kRevisionColumn) ? px(100) : values);
+        std::max(roomy, std::min(values, std::max(least, free / (kColumnsBeforeResults + 1))));
     const double digits =
         canvas_.text_width(text("<{}", window_.last_possible()), Face::DenseStrong) + px(4);
     const double count = std::max(
@@ -240,18 +300,20 @@ class RevisionPainter {
   std::int64_t lay_out_columns() {
     const auto [left, slots] = choose_zoom();
     left_ = left;
-    step_ = (canvas_.width() - left - px(8)) / static_cast<double>(slots);
+    step_ = columns_width(left) / static_cast<double>(slots);
     canvas_.picture().framing.slots = slots;
     // If not all fit, one column stands for the earlier ones.
     return slots >= revision_count() ? slots : slots - 1;
   }
 
   void draw_empty() {
-    const Rect area(0, top_, canvas_.width(), bottom_ - top_);
+    const Rect area(0, 0, canvas_.width(), bottom_);
+    begin("empty state");
     if (!scene_.view.filter.empty()) {
       canvas_.empty_state(area, "No key matches the filter.", "Clear the filter to see all keys.");
     } else if (scene_.comparison != nullptr) {
-      canvas_.empty_state(area, "No keys.", describe_comparison(*scene_.comparison));
+      canvas_.empty_state(area, "No keys.",
+                          footer_.has_band() ? "" : describe_comparison(*scene_.comparison));
     } else if (window_.running() == nullptr) {
       canvas_.empty_state(area, text("n{} is down.", scene_.member),
                           "Its database file holds no records here.");
@@ -276,30 +338,37 @@ class RevisionPainter {
     // Reads at the compaction revision still work, so the line runs to the left of its column.
     const double line =
         std::min(window_.compacted() < window_.first() ? left_ : x_of(window_.compacted()),
-                 canvas_.width() - px(6));
+                 left_ + columns_width(left_));
     const Rect shaded(left_, px(4), line - left_, rows_bottom() - px(6));
+    const double end = left_ + columns_width(left_);
+    grid_ = {left_,
+             x_of(window_.first()),
+             step_,
+             top_,
+             pitch_,
+             rows_bottom(),
+             end < canvas_.width() - px(kResultColumn) ? end + px(10) : 0};
+    RevisionMarks marks(canvas_, window_, grid_);
     begin("compacted");
     if (has_line && !shaded.empty()) canvas_.picture().box(shaded, Color::Faint);
     for (std::size_t i = 0; i < labels.size(); ++i) draw_band(window_.rows()[i], y_of(i));
+    marks.draw_behind();
     canvas_.picture().end_part();
 
     if (window_.compacted() >= window_.first() && window_.compacted() <= window_.last())
       draw_compaction_line(shaded);
     draw_batch_cursor();
     draw_header();
-    for (std::size_t i = 0; i < labels.size(); ++i) draw_row(window_.rows()[i], labels[i], y_of(i));
-    const RevisionGrid grid{left_, x_of(window_.first()), step_, top_, pitch_, rows_bottom()};
-    if (window_.has_mark()) draw_revision_change(canvas_, window_, grid);
-    if (shows_compaction_notes()) draw_compaction_notes(canvas_, window_, grid);
-    if (has_bar())
-      draw_compaction_bar(canvas_, window_, grid, canvas_.line_at(rows_bottom(), bar_height()));
+    for (std::size_t i = 0; i < labels.size(); ++i) draw_row(i, labels[i], marks);
+    marks.draw_on_top();
+    if (shows_compaction_notes()) draw_compaction_notes(canvas_, window_, grid_);
+    if (has_bar_)
+      draw_compaction_bar(canvas_, window_, grid_, canvas_.line_at(rows_bottom(), bar_height()));
   }
 
   // A compaction's bar follows the last row, so that it stays close to the records that it deletes.
   double rows_bottom() const {
-    if (!has_bar()) return bottom_;
-    const double tag = window_.has_mark() ? px(kRevisionTagLine) : 0;
-    return std::min(y_of(window_.rows().size()) + tag + px(4), bottom_ - bar_height());
+    return std::min(y_of(window_.rows().size()) + px(kRevisionTagLine), bottom_ - bar_height());
   }
 
   void begin(const std::string& part) { canvas_.picture().begin({.name = part, .quiet = true}); }
@@ -329,7 +398,9 @@ class RevisionPainter {
       return Rect(x_of(revision), px(3), step_, px(20));
     };
     canvas_.picture().end_part();
+    draw_axis_title(canvas_, Rect(px(12), px(3), left_ - px(18), px(20)), prefix_);
     if (has_earlier()) {
+      begin("earlier");
       canvas_.write(
           cell(0),
           canvas_.fitting({text("< {}", window_.first()), text("<{}", window_.first())}, step_),
@@ -340,7 +411,7 @@ class RevisionPainter {
                               .view_action = text("column {}", window_.first() - 1)});
     }
     for (const std::int64_t revision : window_.columns()) {
-      const bool is_new = revision == subject_revision();
+      const bool is_new = revision == (read_revision() != 0 ? read_revision() : subject_revision());
       const bool is_related = revision == links_.revision;
       begin(text("revision {}", revision));
       if (is_related) {
@@ -364,6 +435,12 @@ class RevisionPainter {
     if (const auto* named = scene_.evidence.find(narration::NamedItem::Kind::Revision))
       return static_cast<std::int64_t>(named->number);
     return window_.newest() > window_.newest_before() ? window_.newest() : 0;
+  }
+
+  std::int64_t read_revision() const {
+    const auto* read =
+        window_.change() == nullptr ? nullptr : window_.change()->as<narration::RevisionRead>();
+    return read == nullptr ? 0 : read->revision;
   }
 
   Highlight highlight_of(const KeyLine& row) const {
@@ -407,7 +484,9 @@ class RevisionPainter {
       segment(x_of(window_.last()) + step_ - px(4));
   }
 
-  void draw_row(const KeyLine& row, const std::string& label, double y) {
+  void draw_row(std::size_t index, const std::string& label, const RevisionMarks& marks) {
+    const KeyLine& row = window_.rows()[index];
+    const double y = y_of(index);
     const Highlight highlight = highlight_of(row);
     const Rect name(px(12), y, left_ - px(17), pitch_);
     begin("key " + key_text(row.key));
@@ -426,8 +505,8 @@ class RevisionPainter {
                       is_unindexed(row) ? "; not in the key index" : "", highlight.suffix()),
          .ref = revision_ref(scene_.member, modified, std::string(row.key.view()))});
     draw_lifeline(row, y + pitch_ / 2);
-    if (row.earlier && has_earlier()) draw_record(row, *row.earlier, y);
-    for (const auto& [revision, record] : row.records) draw_record(row, record, y);
+    if (row.earlier && has_earlier()) draw_record(index, *row.earlier, marks);
+    for (const auto& [revision, record] : row.records) draw_record(index, record, marks);
     if (!is_unindexed(row) || row.records.empty()) return;
     const Rect before(left_, y, x_of(row.records.begin()->first) - left_ - px(4), pitch_);
     const std::string note =
@@ -436,50 +515,36 @@ class RevisionPainter {
   }
 
   // The value that a record's label must be told from: the key's previous one, or else its next.
-  static std::string neighbor_value(const KeyLine& row, const KeyRecord& record) {
+  static Blob neighbor_value(const KeyLine& row, const KeyRecord& record) {
     const auto own = row.records.lower_bound(record.revision);
-    if (own != row.records.begin()) return value_label(std::prev(own)->second.value);
-    if (row.earlier && row.earlier->revision != record.revision)
-      return value_label(row.earlier->value);
+    if (own != row.records.begin()) return std::prev(own)->second.value;
+    if (row.earlier && row.earlier->revision != record.revision) return row.earlier->value;
     const auto next = row.records.upper_bound(record.revision);
-    return next == row.records.end() ? "" : value_label(next->second.value);
+    return next == row.records.end() ? Blob() : next->second.value;
   }
 
-  std::string record_label(const KeyLine& row, const KeyRecord& record, const RecordLook& look,
-                           double available_width) const {
-    // The note beside or below a kept record says so, and why.
-    const bool has_note = record.state == KeyRecord::State::Kept && shows_compaction_notes();
-    const std::string word = has_note ? "" : look.word;
-    const auto fitting = [&](const std::vector<std::string>& labels) {
-      return canvas_.fitting(labels, available_width, Face::Small);
-    };
+  std::string record_label(const KeyLine& row, const KeyRecord& record, double width) const {
     if (record.state == KeyRecord::State::Missing)
-      return fitting({(record.tombstone ? "del " : "put ") + word, word, "!"});
-    if (record.tombstone && word.empty()) return fitting({"deleted", "del", "d"});
-    if (record.tombstone)
-      return fitting({"del " + word, word == "pending" ? "del pend." : "del " + word, "del", "d"});
-    // The version is not shown here, because "v2" could be the value too.
-    const std::string value = value_label(record.value);
-    std::string brief = elide_value(value, neighbor_value(row, record),
-                                    {*scene_.metrics.measurer, Face::Small, available_width});
-    // A line through an equals sign would be hard to read.
-    if (record.state == KeyRecord::State::Gone) return brief;
-    const bool has_word = !word.empty() && step_ >= px(kColumnWithValue);
-    return fitting({has_word ? text("= {}, {}", value, word) : "= " + value, "= " + value, brief});
+      return canvas_.fitting({record.tombstone ? "del lost" : "put lost", "lost", "!"}, width,
+                             Face::Small);
+    if (record.tombstone) return canvas_.fitting({"deleted", "del", "d"}, width, Face::Small);
+    return quoted_value(record.value, neighbor_value(row, record),
+                        {canvas_.measurer(), Face::Small, width});
   }
 
   // The column of earlier records stands for no one revision, so a long value may reach into an empty neighbor.
   double record_width(const KeyLine& row, const KeyRecord& record, double usual) const {
     const bool may_grow = record.revision < window_.first() && !record.tombstone &&
-                          !window_.compaction() && window_.compacted() < window_.first() &&
-                          !window_.columns().empty() &&
+                          !window_.compaction() && !window_.has_mark() &&
+                          window_.compacted() < window_.first() && !window_.columns().empty() &&
                           !row.records.contains(window_.columns().front());
     if (!may_grow) return usual;
-    const double needed = canvas_.text_width(value_label(record.value), Face::Small) + px(8);
-    return needed <= usual + step_ / 2 ? std::max(usual, needed) : usual;
+    const double needed = canvas_.text_width(value_label(record.value), Face::Small) + px(16);
+    return needed <= usual + step_ * 0.9 ? std::max(usual, needed) : usual;
   }
 
-  void draw_record(const KeyLine& row, const KeyRecord& record, double y) {
+  void draw_record(std::size_t index, const KeyRecord& record, const RevisionMarks& marks) {
+    const KeyLine& row = window_.rows()[index];
     // A compaction touches a row without writing to it.
     const bool is_only_compacted =
         window_.newest() == window_.newest_before() &&
@@ -492,17 +557,17 @@ class RevisionPainter {
                        ? record.has_just_gone
                        : is_written && record.state != KeyRecord::State::Missing,
         .related = record.revision == links_.revision && links_.has_key(row.key)};
-    const RecordLook look = look_of(record, record.revision == subject_revision());
-    const double inset = step_ < px(kColumnWithValue) ? px(1.5) : px(6);
-    const double high = std::clamp(pitch_ * 0.72, std::min(px(17), pitch_ - px(2)), px(kRecordBox));
-    const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2,
-                  record_width(row, record, step_ - 2 * inset), high);
+    RecordRole role = marks.role_of(row, record);
+    if (record.revision == subject_revision() && read_revision() == 0 && !is_scanning(window_))
+      role = RecordRole::Taken;
+    const RecordLook look = look_of(record, role);
+    Rect at = record_box(canvas_, grid_, index, x_of(record.revision));
+    at.set_width(record_width(row, record, at.width()));
     begin(text("record {} at {}", key_text(row.key), record.revision));
     canvas_.outline(at, look.fill, highlight.related ? Color::Accent : look.pen,
                     highlight.related ? 2.4 : 1, look.dashed);
-    const Rect inner =
-        at.adjusted(px(at.width() >= px(50) ? 3 : 2), 0, -px(at.width() >= px(50) ? 3 : 2), 0);
-    canvas_.write(inner, record_label(row, record, look, inner.width()), look.ink, Face::Dense,
+    const Rect inner = at.adjusted(px(2.5), 0, -px(2.5), 0);
+    canvas_.write(inner, record_label(row, record, inner.width()), look.ink, Face::Dense,
                   Align::Centre);
     if (record.state == KeyRecord::State::Gone) strike_last_text(canvas_);
     const std::string what =
@@ -552,7 +617,7 @@ class RevisionPainter {
     if (window_.job() != nullptr && window_.compaction()) return {job_notice(*window_.job())};
     if (std::string divergence = divergence_notice(); !divergence.empty())
       return {std::move(divergence)};
-    if (!has_bar() || !links_.keys.empty()) return {};
+    if (!has_bar_ || !links_.keys.empty()) return {};
     const CompactionProgress& progress = *window_.compaction();
     return {text("Compacted at {}: {} gone, {} kept", progress.revision, with_commas(progress.gone),
                  with_commas(progress.left))};
@@ -569,16 +634,9 @@ class RevisionPainter {
     return {};
   }
 
-  void draw_notice(Rect line) {
-    if (window_.running() == nullptr) canvas_.restart_link(line);
-    const auto fits = std::ranges::find_if(notice_, [&](const std::string& one) {
-      return wrapped(*scene_.metrics.measurer, one, Face::Small, line.width()).size() <= 2;
-    });
-    const bool is_routine =
-        window_.running() != nullptr && (window_.job() != nullptr || divergence_notice().empty());
-    canvas_.write_compactly(line, fits == notice_.end() ? notice_.back() : *fits,
-                            is_routine ? Color::Text : Color::Bad, Face::DenseStrong);
-    canvas_.picture().item({.area = line, .name = notice_.front()});
+  bool is_alarming() const {
+    return window_.running() == nullptr ||
+           (window_.job() == nullptr && !divergence_notice().empty());
   }
 
   // The selected key, or else the one that matters most.
@@ -589,34 +647,39 @@ class RevisionPainter {
     return found == window_.rows().end() ? window_.main_row() : *found;
   }
 
-  // The key with its value, and the alternatives for what follows them, longest first.
-  std::pair<std::string, std::vector<std::string>> describe(const KeyLine& row) const {
+  struct KeyDetails {
+    std::string title;
+    std::string fields;
+    std::string sentence = {};  // for the caption, if the two would not do
+  };
+
+  KeyDetails describe(const KeyLine& row) const {
     const std::string key = key_text(row.key.view().substr(prefix_.size()));
     const KeyRecord* latest = latest_of(row);
     if (row.index == nullptr) {
-      if (latest == nullptr) return {key, {""}};
-      const std::string what =
-          text("{} at revision {}", latest->tombstone ? "deleted" : "put", latest->revision);
-      const bool is_lost = latest->state == KeyRecord::State::Missing;
-      return {key,
-              {what + look_of(*latest, false).explanation,
-               what + (is_lost ? ": acknowledged, but missing here" : ""), what}};
+      if (latest == nullptr) return {key, ""};
+      return {key, text("{} at revision {}{}", latest->tombstone ? "deleted" : "put",
+                        latest->revision, look_of(*latest, RecordRole::Plain).explanation)};
     }
     const bool is_selected = links_.revision > 0 && links_.has_key(row.key);
     const std::int64_t at = is_selected ? links_.revision : row.index->modified().main;
     const auto found =
         window_.running()->store.find(*window_.backend(), backend::View::Batch, row.key, at);
-    if (!found) return {key, {text("its record for revision {} is unreadable", at), "unreadable"}};
+    if (!found) return {key, text("its record for revision {} is unreadable", at)};
     // Below the compaction revision, the index cannot tell a deleted key from a discarded version.
-    if (!*found && at < window_.compacted())
-      return {key, {text("revision {} is compacted", at), "compacted"}};
-    if (!*found) return {key, {text("deleted as of revision {}", at), "deleted"}};
+    if (!*found && at < window_.compacted()) return {key, text("revision {} is compacted", at)};
+    if (!*found) return {key, text("deleted as of revision {}", at)};
     const mvccpb::KeyValue& kv = **found;
+    const auto brief = [&](const std::string& words) {
+      return elide_middle(words, {canvas_.measurer(), Face::Label, canvas_.width() * 0.28});
+    };
     return {key + " = " + value_label(kv.value),
-            {text("create_revision {}   mod_revision {}   version {}", kv.create_revision,
-                  kv.mod_revision, kv.version),
-             text("create {}  mod {}  version {}", kv.create_revision, kv.mod_revision, kv.version),
-             text("mod {}", kv.mod_revision)}};
+            text("create_revision {}   mod_revision {}   version {}", kv.create_revision,
+                 kv.mod_revision, kv.version),
+            text("Revision {} puts {} = \"{}\". That is version {} of the key, which revision {} "
+                 "created.",
+                 kv.mod_revision, brief(key), kv.value.empty() ? "" : brief(value_label(kv.value)),
+                 kv.version, kv.create_revision)};
   }
 
   // Empty if all keys are shown.
@@ -625,24 +688,17 @@ class RevisionPainter {
     return text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key"));
   }
 
-  void draw_key_details(const Rect& line) {
-    const auto [title, alternatives] = describe(described_row());
-    canvas_.picture().item({.area = line, .name = title + ": " + alternatives.front()});
-    const double spare = std::max(
-        line.width() * 0.55, line.width() - canvas_.text_width(title, Face::LabelStrong) - px(14));
-    // With one line, the keyIndex follows the record's fields if it fits.
-    std::vector<std::string> texts = alternatives;
-    if (base_line_count(canvas_.height()) == 1) {
-      const std::string index = "   " + key_index_text(described_row());
-      texts.insert(texts.begin(), {alternatives.front() + index, alternatives.back() + index});
-    }
-    const std::string facts = canvas_.fitting(texts, spare);
-    const double available_width =
-        line.width() - std::min(spare, canvas_.text_width(facts, Face::Dense)) - px(14);
-    const double end = canvas_.write(
-        line, elide_middle(title, {*scene_.metrics.measurer, Face::LabelStrong, available_width}),
-        Color::Text, Face::LabelStrong);
-    canvas_.write(from_x(line, end + px(10)), facts);
+  // Names the selected key, or else the one that matters most, and returns the caption for it.
+  ViewCaption name_key() {
+    if (window_.rows().empty()) return {};
+    const KeyLine& row = described_row();
+    const auto [title, fields, sentence] = describe(row);
+    footer_.name(text("{}: {}", title, fields));
+    footer_.name(key_index_text(row));
+    if (!sentence.empty()) return {sentence, row.touched ? Color::Accent : Color::Text};
+    const std::string key =
+        elide_middle(title, {canvas_.measurer(), Face::Label, canvas_.width() / 3});
+    return {text("{}: {}.", key, fields), is_unindexed(row) ? Color::Bad : Color::Text};
   }
 
   std::string key_index_text(const KeyLine& row, std::size_t listed = kListedRevisions) const {
@@ -652,43 +708,25 @@ class RevisionPainter {
     return "keyIndex: rebuilt from the records at restart";
   }
 
-  void draw_key_index(Rect line) {
+  void write_key_index(const Rect& line) {
     const KeyLine& row = described_row();
-    const std::string index = key_index_text(row);
-    canvas_.picture().item({.area = line, .name = index});
-    const double end = canvas_.write(
+    begin("caption");
+    canvas_.write(
         line,
-        canvas_.fitting({index, key_index_text(row, 4), key_index_text(row, 2)}, line.width()),
+        canvas_.fitting({key_index_text(row), key_index_text(row, 4), key_index_text(row, 2), ""},
+                        line.width() - 1),
         is_unindexed(row) ? Color::Bad : Color::Muted);
-    const std::string count =
-        text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key"));
-    const std::string under = prefix_.empty() || scene_.view.filter.empty()
-                                  ? ", the last changed"
-                                  : " under " + key_text(prefix_);
-    line = from_x(line, end + px(14));
-    canvas_.write(line, canvas_.fitting({count + under, count, ""}, line.width()), Color::Muted,
-                  Face::Dense, Align::Right);
   }
 
   void draw_legend(Rect line) {
     if (window_.job() != nullptr) {
       for (const auto state : {KeyRecord::State::Kept, KeyRecord::State::Pending}) {
-        const RecordLook look = look_of({.state = state}, false);
+        const RecordLook look = look_of({.state = state}, RecordRole::Plain);
         canvas_.legend_item(line, look.word, [&](const Rect& at) {
           canvas_.outline(at, look.fill, look.pen, 1, look.dashed);
         });
       }
     }
-    canvas_.legend_item(line, "tombstone", [&](const Rect& at) {
-      canvas_.outline(at, Color::Faint, Color::Wire, 1, false);
-    });
-    const std::string generation =
-        canvas_.fitting({"a generation: a key's life, from a put to its tombstone", "a generation"},
-                        line.width() - px(120), Face::Small);
-    canvas_.legend_item(line, generation, [&](const Rect& at) {
-      const double y = at.centre().y();
-      canvas_.picture().line({at.left(), y}, {at.right(), y}, Color::Line, px(3));
-    });
     if (window_.compacted() > 0) {
       canvas_.legend_item(
           line, text("compacted below {}", window_.compacted()), [&](const Rect& at) {
@@ -696,35 +734,53 @@ class RevisionPainter {
             canvas_.picture().line(at.top_right(), at.bottom_right(), Color::Muted, 1.6);
           });
     }
+    const std::string generation =
+        canvas_.fitting({"a generation: a key's life, from a put to its tombstone", "a generation"},
+                        line.width() - px(21), Face::Small);
+    canvas_.legend_item(line, generation, [&](const Rect& at) {
+      const double y = at.centre().y();
+      canvas_.picture().line({at.left(), y}, {at.right(), y}, Color::Line, px(3));
+    });
   }
 
-  void draw_footer() {
-    if (footer_lines_ == 0) return;
-    Rect line = canvas_.line_at(bottom_ + px(3), px(kRevisionFooterLine));
-    const bool has_content = !window_.rows().empty() || !notice_.empty();
-    if (footer_lines_ == 1 && has_content) canvas_.controls(line);
+  void draw_tools() {
+    if (!footer_.has_tools()) return;
+    Rect& line = footer_.line();
+    if (!window_.rows().empty()) canvas_.controls(line);
+    if (footer_.has_band() || notice_.empty() || !scene_.view.filter.empty())
+      footer_.draw_filter(scene_.view.filter, "Filter keys");
+    if (window_.running() == nullptr) canvas_.restart_link(line);
     canvas_.member_link(line, line.width() - px(notice_.empty() ? 110 : 330));
-    if (!notice_.empty()) {
-      draw_notice(line);
-      if (footer_lines_ == 1) return;
-      line = canvas_.line_at(line.bottom(), line.height());
-    }
-    if (window_.rows().empty()) return;
-    const bool has_index_line = base_line_count(canvas_.height()) == 2;
-    if (footer_lines_ > 1 && !has_index_line) canvas_.controls(line);
-    draw_key_details(line);
-    if (!has_index_line) return;
-    line = canvas_.line_at(line.bottom(), line.height());
-    canvas_.controls(line);
-    draw_key_index(line);
-    if (has_legend()) draw_legend(canvas_.line_at(line.bottom(), line.height()));
   }
 
-  // Only a footer with a line for the keyIndex has room to count the keys.
+  // The band has what the step did. The line below it has the notice, or else the keyIndex or the legend.
+  void draw_footer() {
+    draw_tools();
+    const ViewCaption key = name_key();
+    const ViewCaption change = change_caption(scene_, ChangeView::Revisions);
+    const ViewCaption reason = comparison_caption(scene_.comparison);
+    const Color color = is_alarming() ? Color::Bad : Color::Text;
+    const ViewCaption notice{notice_.empty() ? "" : notice_.front(), color};
+    for (const ViewCaption& one : {notice, change, reason}) footer_.name(one.text);
+    const bool is_selected = !links_.keys.empty() && !window_.rows().empty();
+    ViewCaption caption = reason;
+    if (caption.empty() && is_alarming()) caption = notice;
+    if (caption.empty() && !is_selected) caption = change.empty() ? notice : change;
+    if (caption.empty()) caption = key;
+    if (footer_.has_band()) footer_.write(caption);
+    const bool is_noticed = footer_.has_band() && caption.text == notice.text;
+    if (!is_noticed && std::ranges::any_of(notice_, [&](const std::string& one) {
+          return footer_.write_in_line({one, color});
+        }))
+      return;
+    if (!footer_.has_band() && footer_.write_in_line(caption)) return;
+    if (is_selected) return write_key_index(footer_.line());
+    if (!window_.rows().empty()) draw_legend(footer_.line());
+  }
+
   std::string subtitle() const {
-    const std::string state = store_state();
-    const std::string count = base_line_count(canvas_.height()) == 2 ? "" : key_count();
-    return count.empty() || state.empty() ? count + state : count + "; " + state;
+    const std::string count = key_count();
+    return count.empty() ? store_state() : count + "; " + store_state();
   }
 
   std::string store_state() const {
@@ -739,11 +795,13 @@ class RevisionPainter {
 
   const Scene& scene_;
   Canvas canvas_;
+  ViewFooter footer_;
   SelectionLinks links_;
   RevisionWindow window_;
   Bytes prefix_;
   std::vector<std::string> notice_;
-  int footer_lines_ = 0;
+  RevisionGrid grid_;
+  bool has_bar_ = false;
   double top_ = 0;
   double bottom_ = 0;
   double left_ = 0;
@@ -754,7 +812,11 @@ class RevisionPainter {
 }  // namespace
 
 Picture draw_revisions(const Scene& scene) {
-  return compares_revisions(scene) ? draw_compared_revisions(scene) : RevisionPainter(scene).draw();
+  if (compares_revisions(scene))
+    return draw_fitted(scene,
+                       {[](const Scene&) { return NaturalSize(); }, draw_compared_revisions});
+  return draw_fitted(scene, {natural_size_of_revisions,
+                             [](const Scene& one) { return RevisionPainter(one).draw(); }});
 }
 
 }  // namespace orrery::scene

@@ -6,6 +6,8 @@
 #include "gui/scene/actions/client_connections.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/changes/shown_changes.h"
+#include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/debugger/watcher_list.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "sim/student_function.h"
@@ -90,8 +92,9 @@ void find_latest_write(const Scene& scene, TreeLookup& out) {
   const bool is_news =
       (out.is_of_last_step || is_notifying) && out.added.empty() && out.removed.empty();
   if (!is_named && !is_news && !(out.is_of_last_step && scene.evidence.items.empty())) return;
-  // The lookup passed through a range that has left since.
-  if (!out.removed.empty() && !is_notifying) return;
+  // The tree that was searched is gone if a range has left it since, or if a watcher has changed its group.
+  if (is_notifying ? memory.apply.notify.has_victims : !out.removed.empty()) return;
+  if (has_watcher_moved_since(scene, out.revision)) return;
   // The store's lock keeps new watchers out while it notifies.
   if (is_notifying || !has_gained_watcher(scene, out)) out.source = TreeLookup::Source::Write;
 }
@@ -135,6 +138,13 @@ TreeLookup find_lookup(const Scene& scene, const SelectionLinks& links) {
   } else if (!links.range && !links.keys.empty()) {
     out.source = TreeLookup::Source::Selected;
     out.key = links.keys.front();
+  } else if (const auto* scan = compared<CatchUpScan>(scene); scan != nullptr && scan->events > 0) {
+    const watch::WatcherGroup& group = scene.running(scene.member)->sync.round.group;
+    out = {.is_unsynced = true,
+           .group = &group,
+           .tree = &group.ranges(),
+           .source = TreeLookup::Source::Scan,
+           .key = scan->key};
   } else if (!out.is_unsynced) {
     find_latest_write(scene, out);
   }

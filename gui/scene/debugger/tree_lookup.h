@@ -20,6 +20,7 @@ struct TreeLookup {
     Typed,     // into the view's lookup box
     Selected,  // the key of the selected entry or revision
     Write,     // the member really looked it up, in this tree, for `revision`
+    Scan,      // a round of catching up did, in the tree that it built of its own watchers
   };
 
   bool is_unsynced = false;

@@ -13,42 +13,47 @@ constexpr std::int64_t kScannedForOwed = 48;      // revisions
 constexpr std::size_t kRecentResponses = 48;      // of each of the client's lists
 constexpr std::size_t kChangesOfARevision = 128;  // etcd's default limit on a transaction
 
-std::int64_t revision_of_event(const mvccpb::Event& event) {
-  return event.kv.mod_revision;
-}
-
 }  // namespace
 
 WatcherEvents::WatcherEvents(const Scene& scene, const WatcherLine& line, const WatcherOwner& owner)
     : memory_(*scene.running(scene.member)),
       watcher_(*line.watcher),
-      watch_(line.relevance == WatcherRelevance::Removed ? nullptr : owner.watch),
-      first_needed_(std::max<std::int64_t>(1, line.watcher->min_revision)) {
+      is_removed_(line.relevance == WatcherRelevance::Removed),
+      watch_(is_removed_ ? nullptr : owner.watch) {
   const std::int64_t newest = newest_revision(memory_);
-  const bool is_synced = watcher_.place == watch::Place::Synced;
   // A synced watcher's minRev stays behind on a quiet key. It can be owed only the write that is being applied.
   const std::int64_t first =
-      std::max(first_needed_, is_synced ? newest : newest - kScannedForOwed + 1);
-  for (std::int64_t revision = first; revision <= newest; ++revision) {
-    if (is_owed(revision)) recent_[revision] = EventProgress::Owed;
+      watcher_.place == watch::Place::Synced ? newest : newest - kScannedForOwed + 1;
+  const std::optional<EventProgress> unsent = progress_of_unsent();
+  for (std::int64_t at = std::max({first, watcher_.min_revision, std::int64_t{1}});
+       unsent && at <= newest; ++at) {
+    if (wants(at)) recent_[at] = *unsent;
   }
-  const bool is_all = is_synced || first == first_needed_;
-  add_held_events(line.watcher_key);
-  if (is_all) owed_count_ = recent_.size();
-  if (watch_ == nullptr) return;
-  for (const std::int64_t revision : revisions_under_way(scene.now, owner.client, *watch_))
-    recent_[revision] = EventProgress::UnderWay;
-  add_received_events();
+  for (const std::int64_t revision : held_revisions(memory_, line.watcher_key))
+    recent_[revision] = EventProgress::Held;
+  if (watch_ != nullptr) add_client_events(scene, owner.client);
 }
 
 std::optional<EventProgress> WatcherEvents::at(std::int64_t revision) const {
   if (const auto found = recent_.find(revision); found != recent_.end()) return found->second;
-  if (is_owed(revision)) return EventProgress::Owed;
-  return was_received(revision) ? std::optional(EventProgress::Received) : std::nullopt;
+  if (watch_ != nullptr && has_received(*watch_, revision)) return EventProgress::Received;
+  const bool is_read = revision <= knowledge_.read && revision < knowledge_.began;
+  // Events arrive in order, so one that a later one has overtaken is lost.
+  const bool is_passed =
+      knowledge_.began > 0 && revision >= knowledge_.began && revision < last_received_;
+  const bool is_unsent = revision >= watcher_.min_revision;
+  if ((!is_read && !is_passed && !is_unsent) || !wants(revision)) return std::nullopt;
+  if (is_unsent) return progress_of_unsent();
+  return is_read ? EventProgress::Read : EventProgress::Missed;
 }
 
-bool WatcherEvents::is_owed(std::int64_t revision) const {
-  if (revision < watcher_.min_revision) return false;
+// A watcher that its client has canceled is owed nothing.
+std::optional<EventProgress> WatcherEvents::progress_of_unsent() const {
+  if (is_removed_) return std::nullopt;
+  return watcher_.place == watch::Place::Compacted ? EventProgress::Missed : EventProgress::Owed;
+}
+
+bool WatcherEvents::wants(std::int64_t revision) const {
   return std::ranges::any_of(
       changes_of(memory_.backend, revision, kChangesOfARevision), [&](const mvccpb::KeyValue& kv) {
         const bool is_unwanted = mvcc::is_tombstone(kv) ? watcher_.no_delete : watcher_.no_put;
@@ -56,52 +61,23 @@ bool WatcherEvents::is_owed(std::int64_t revision) const {
       });
 }
 
-// Responses without events lie between the others, so the search steps back to one that has some.
-bool WatcherEvents::was_received(std::int64_t revision) const {
-  if (watch_ == nullptr) return false;
-  const Sequence<rpc::WatchResponse>& all = watch_->responses;
-  for (std::size_t low = 0, high = all.size(); low < high;) {
-    const std::size_t middle = (low + high) / 2;
-    std::size_t at = middle;
-    while (at > low && all[at].events.empty()) --at;
-    const auto& events = all[at].events;
-    if (std::ranges::contains(events, revision, revision_of_event)) return true;
-    if (!events.empty() && revision_of_event(events.back()) > revision) {
-      high = at;
-    } else {
-      low = middle + 1;
-    }
-  }
-  return false;
-}
-
-void WatcherEvents::add_held_events(watch::WatcherKey who) {
-  const auto add = [&](const watch::VictimBatch& batch) {
-    const watch::VictimEntry* held = batch.find(who);
-    if (held == nullptr) return;
-    for (const mvccpb::Event& event : *held->events) {
-      recent_[revision_of_event(event)] = EventProgress::Owed;
-      first_needed_ = std::min(first_needed_, revision_of_event(event));
-    }
-  };
-  const watch::VictimRound& round = memory_.victims.round;
-  for (const watch::VictimBatch& batch : memory_.watches.victims()) add(batch);
-  for (const watch::VictimBatch& batch : round.later) add(batch);
-  add(round.to_try);
-  add(round.failed);
-}
-
-void WatcherEvents::add_received_events() {
+void WatcherEvents::add_client_events(const Scene& scene, std::uint32_t client) {
+  for (const std::int64_t revision : revisions_under_way(scene.now, client, *watch_))
+    recent_[revision] = EventProgress::UnderWay;
   const auto add = [&](const Sequence<rpc::WatchResponse>& responses, EventProgress progress) {
     const std::size_t count = responses.size();
     for (std::size_t i = count - std::min(count, kRecentResponses); i < count; ++i) {
-      for (const mvccpb::Event& event : responses[i].events)
-        recent_.try_emplace(revision_of_event(event), progress);
+      for (const mvccpb::Event& event : responses[i].events) {
+        recent_.try_emplace(event.kv.mod_revision, progress);
+        if (progress == EventProgress::Received) last_received_ = event.kv.mod_revision;
+      }
     }
   };
   add(watch_->unread, EventProgress::UnderWay);
   add(watch_->buffered, EventProgress::UnderWay);
   add(watch_->responses, EventProgress::Received);
+  knowledge_ = knowledge_of(scene.now, client, *watch_);
+  for (const std::int64_t revision : knowledge_.missed) recent_[revision] = EventProgress::Missed;
 }
 
 }  // namespace orrery::scene

@@ -1,4 +1,4 @@
-// Finds out how far each event of a watcher has come: to the client, into a buffer, or nowhere yet. It looks into the
+// Finds out how far each event of a watcher has come: to the client, into a buffer, or nowhere. It looks into the
 // buffers themselves, so an event that a bug has dropped appears in none of them.
 #pragma once
 
@@ -7,37 +7,42 @@
 #include <optional>
 
 #include "gui/scene/debugger/watcher_list.h"
+#include "gui/scene/queries/watch_knowledge.h"
 
 namespace orrery::scene {
 
-enum class EventProgress : std::uint8_t { Received, UnderWay, Owed };
+enum class EventProgress : std::uint8_t {
+  Read,  // by the client's get, before the watch began
+  Received,
+  UnderWay,
+  Held,  // by the member, for a retry
+  Owed,
+  Missed,  // the client will never see it
+};
 
 class WatcherEvents {
  public:
   // requires: the shown member is running
   WatcherEvents(const Scene& scene, const WatcherLine& line, const WatcherOwner& owner);
 
-  // The first revision that the member has yet to send, including what it holds for a victim.
-  std::int64_t first_needed() const { return first_needed_; }
+  const WatchKnowledge& knowledge() const { return knowledge_; }
   // The latest ones, by revision.
   const std::map<std::int64_t, EventProgress>& recent() const { return recent_; }
   // Nothing if the watcher has no event there, or if a compaction has deleted the record.
   std::optional<EventProgress> at(std::int64_t revision) const;
-  // The number of revisions that it is owed; nothing if too much history would have to be read.
-  std::optional<std::uint64_t> owed_count() const { return owed_count_; }
 
  private:
-  bool is_owed(std::int64_t revision) const;
-  bool was_received(std::int64_t revision) const;
-  void add_held_events(watch::WatcherKey who);
-  void add_received_events();
+  bool wants(std::int64_t revision) const;
+  std::optional<EventProgress> progress_of_unsent() const;
+  void add_client_events(const Scene& scene, std::uint32_t client);
 
   const server::VolatileState& memory_;
   const watch::Watcher& watcher_;
+  bool is_removed_;
   const client::Watch* watch_;  // null for an external client
-  std::int64_t first_needed_;
+  WatchKnowledge knowledge_;
   std::map<std::int64_t, EventProgress> recent_;
-  std::optional<std::uint64_t> owed_count_;
+  std::int64_t last_received_ = 0;
 };
 
 }  // namespace orrery::scene

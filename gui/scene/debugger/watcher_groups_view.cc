@@ -1,5 +1,6 @@
 // The Watcher groups view: one member's synced, unsynced and victim watchers, each as a row on the axis of revisions.
-// A row shows what the watcher has received and what it is owed, so the line of a compaction tells which can catch up.
+// A row shows what the watcher's client has seen and what it is owed, so the line of a compaction tells which can catch
+// up. Below the groups are the buffers of the stream that matters most.
 #include <algorithm>
 #include <map>
 #include <numeric>
@@ -11,6 +12,8 @@
 #include "gui/scene/changes/change_marks.h"
 #include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/debugger/debugger_views.h"
+#include "gui/scene/debugger/stream_buffers.h"
+#include "gui/scene/debugger/view_footer.h"
 #include "gui/scene/debugger/watcher_track.h"
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/member_status.h"
@@ -25,17 +28,47 @@ namespace {
 constexpr double kAxisNumbers = 21;
 constexpr double kAxisParts = 14;
 constexpr double kSectionHeader = 18;
-constexpr double kWatcherFooter = 24;
 constexpr double kTightestWatcherRow = 14;
 constexpr double kTightWatcherRow = 17;
-constexpr double kRoomyWatcherRow = 44;
-constexpr double kBufferLine = 16;
+constexpr double kFoldedWatcherRow = 21;  // if not all watchers fit anyway
+constexpr double kRoomyWatcherRow = 34;
 constexpr double kGhostLine = 18;
 constexpr double kStatusLine = 14;
-constexpr double kSectionGap = 14;
-constexpr double kWatcherIndent = 24;            // leaves room for the arrow of a move
-constexpr std::size_t kWatchersWithBuffers = 3;  // at most, unless the user zooms in
-constexpr std::int64_t kLastRow = 1 << 30;       // keeps sums of row numbers within 32 bits
+constexpr double kSectionGap = 20;
+constexpr double kTallestWatcherRow = 72;
+constexpr double kWatcherIndent = 24;     // leaves room for the arrow of a move
+constexpr std::size_t kFewWatchers = 24;  // more are folded in any panel
+constexpr std::size_t kLabeledGaps =
+    3;  // watchers that get a tall row for the writes that they missed
+constexpr std::int64_t kLastRow = 1 << 30;  // keeps sums of row numbers within 32 bits
+
+// Buffers matter where they fill or drain.
+bool has_stalled_stream(const Scene& scene) {
+  const watch::WatchStore& watches = scene.running(scene.member)->watches;
+  if (!watches.victims().empty()) return true;
+  for (const auto& [no, client] : scene.now.clients()) {
+    for (const auto& [number, watch] : client->watches()) {
+      if (watch.via == scene.member && !watch.is_read()) return true;
+    }
+  }
+  return compared<ChannelRoom>(scene) != nullptr;
+}
+
+NaturalSize natural_size_of_watchers(const Scene& scene) {
+  const server::VolatileState* memory = sim::find_running(scene.now, scene.member);
+  const std::size_t count = memory == nullptr ? 0 : memory->watches.watchers().size();
+  if (count == 0 || count > kFewWatchers) return {};
+  const double scale = scene.metrics.percent / 100.0;
+  const double rest = kAxisNumbers + kAxisParts + 3 * kSectionHeader + kGhostLine + kCaptionBand +
+                      kToolsLine + 4 + (has_stalled_stream(scene) ? kTallBuffers : 0);
+  const auto with_rows = [&](double row) {
+    return Size(scale * 540, scale * (rest + row * static_cast<double>(count)));
+  };
+  NaturalSize out{
+      .whole = {with_rows(count <= 3 ? kLabeledTrack : 26), with_rows(kFoldedWatcherRow)}};
+  out.subject = {0, scale * (rest + kLabeledTrack)};
+  return out;
+}
 
 class WatcherPainter {
  public:
@@ -43,6 +76,7 @@ class WatcherPainter {
       : scene_(scene),
         memory_(sim::find_running(scene.now, scene.member)),
         canvas_(scene),
+        footer_(canvas_),
         links_(link_selection(scene)),
         owners_(scene.now, scene.member),
         changes_(shown_changes(scene, ChangeView::Watchers)) {}
@@ -57,15 +91,13 @@ class WatcherPainter {
     lay_out_rows();
     lay_out_columns();
     if (shown_.empty()) {
-      draw_empty(Rect(Point(0, draw_section_strip(top_)), Point(canvas_.width(), bottom_)));
+      draw_empty(Rect(Point(0, draw_section_strip(px(4))), Point(canvas_.width(), footer_.top())));
     } else {
       draw_groups();
     }
     canvas_.picture().end_part();
-    canvas_.field({Rect(px(10), top_ - px(kAxisNumbers), axis_left_ - px(16), px(20)), "filter",
-                   scene_.view.filter, "Filter by range or name"},
-                  prefix_.empty() ? "" : key_text(prefix_));
-    if (bottom_ < canvas_.height() - px(kWatcherFooter / 2)) draw_footer();
+    draw_footer();
+    record_framing();
     if (shown_.empty() && members_with_watchers(scene_.now).empty()) {
       canvas_.picture().mark_empty();
       return canvas_.finish({});
@@ -81,17 +113,16 @@ class WatcherPainter {
     return scene_.view.opened.contains(kSectionLooks[section].name);
   }
   bool has_open_group() const { return is_open(0) || is_open(1) || is_open(2) || is_open(3); }
-  bool has_axis_parts() const { return canvas_.height() >= px(200); }
   bool is_compared(const WatcherLine& line) const {
     return scene_.comparison != nullptr && scene_.comparison->watcher == line.watcher_key;
   }
 
   Picture draw_down() {
     canvas_.empty_state(
-        Rect(0, 0, canvas_.width(), canvas_.height() - px(kWatcherFooter)),
+        Rect(0, 0, canvas_.width(), canvas_.height() - px(kToolsLine)),
         text("n{} is down.", scene_.member),
         "Watchers exist only in memory. Their clients create them again on a running member.");
-    Rect line = canvas_.line_at(canvas_.height() - px(kWatcherFooter), px(22));
+    Rect line = canvas_.line_at(canvas_.height() - px(kToolsLine), px(22));
     if (scene_.member <= scene_.now.member_count()) canvas_.restart_link(line);
     canvas_.member_link(line, line.width());
     return canvas_.finish("no watchers");
@@ -112,60 +143,89 @@ class WatcherPainter {
     }
   }
 
-  bool has_left_victims(const WatcherLine& line) const {
-    return ghosts_.contains(2) && changed_watcher(*ghosts_.at(2)) == line.watcher_key;
+  // How much the buffers of a watcher's stream matter; 0 if they do not.
+  int interest_in_buffers(const ShownWatcher& one) const {
+    if (one.section == 3) return 0;
+    const bool has_left_victims =
+        ghosts_.contains(2) && changed_watcher(*ghosts_.at(2)) == one.line.watcher_key;
+    const bool is_stalled = one.section == 2 || has_left_victims || one.owner.paused;
+    const bool is_selected = links_.watcher == one.line.watcher_key;
+    return (is_selected ? 8 : 0) + (is_stalled ? 4 : 0) + (one.line.is_named ? 2 : 0) +
+           (one.section == 2 ? 1 : 0);
   }
 
-  // Buffers matter where they fill or drain: for a victim, and behind a reader that has stopped.
-  void choose_buffered(std::size_t max_count) {
-    for (const std::size_t section : {2U, 1U, 0U}) {
-      for (const WatcherLine& line : list_.sections[section]) {
-        if (buffered_.size() == max_count) return;
-        if (section == 2 || owners_.find(line.watcher_key).paused || has_left_victims(line))
-          buffered_.insert(line.watcher_key);
-      }
+  // Once the buffers have appeared, they stay while the user steps.
+  bool wants_buffers() const {
+    const Framing* held = scene_.held_framing();
+    return (held != nullptr && held->has_band) || has_stalled_stream(scene_) ||
+           ghosts_.contains(2) || links_.watcher.has_value() || scene_.view.zoom > 0;
+  }
+
+  // The subject's parts come before the rows of idle watchers. Returns the height that is left for the rows.
+  double hand_out_height(double count, double row) {
+    ViewRoom room(canvas_.height());
+    room.need(px(kAxisNumbers + 2) + row * std::min(count, 2.0));
+    has_bands_ = room.take(px(kSectionHeader) * static_cast<double>(section_count()));
+    footer_.take_tools(room);
+    if (has_bands_) find_ghosts();
+    if (!room.take(px(kGhostLine) * static_cast<double>(ghosts_.size()))) ghosts_.clear();
+    for (const WatcherLine& line : list_.sections | std::views::join) {
+      if (line.has_missed && labeled_.size() < kLabeledGaps && room.take(px(kLabeledTrack) - row))
+        labeled_.insert(line.watcher_key);
     }
-  }
-
-  bool shows_buffers(const ShownWatcher& one) const {
-    return one.section != 3 && (has_all_buffers_ || buffered_.contains(one.line.watcher_key));
+    if (count > 0 && wants_buffers() && room.take(px(kLowBuffers)))
+      buffers_height_ = px(kLowBuffers);
+    has_axis_parts_ = room.take(px(kAxisParts));
+    // A ghost must not cost the caption its band.
+    if (ghosts_.empty()) room.need(px(kGhostLine));
+    if (!room.take(row * std::max(0.0, count - 2))) room.need(2 * row);
+    footer_.take_caption(room);
+    if (buffers_height_ > 0 && room.take(px(kTallBuffers - kLowBuffers)))
+      buffers_height_ = px(kTallBuffers);
+    top_ = px(kAxisNumbers + 2 + (has_axis_parts_ ? kAxisParts : 0));
+    return footer_.top() - buffers_height_ - top_ -
+           px(kGhostLine) * static_cast<double>(ghosts_.size()) -
+           (has_bands_ ? px(kSectionHeader) * static_cast<double>(section_count()) : 0) -
+           (px(kLabeledTrack) - row) * static_cast<double>(labeled_.size());
   }
 
   void lay_out_rows() {
-    const double high = canvas_.height();
-    top_ = px(kAxisNumbers + 2 + (has_axis_parts() ? kAxisParts : 0));
-    bottom_ = high - px(high >= px(140) ? kWatcherFooter : 2);
-    const double row = px(scene_.view.zoom < 0 ? kTightestWatcherRow : kTightWatcherRow);
-    const double headers = px(kSectionHeader) * static_cast<double>(section_count());
-    is_compact_ = bottom_ - top_ - headers < 3 * px(kTightWatcherRow);
-    double free = bottom_ - top_ - (is_compact_ ? px(kSectionHeader) : headers);
     const auto count = static_cast<double>(
         std::accumulate(list_.matching.begin(), list_.matching.end(), std::size_t{0}));
-    // Ghosts and buffers get a line each if a few watchers still fit.
-    const auto spare_lines = [&](double line) {
-      return static_cast<std::size_t>(std::max(0.0, (free - row * std::min(count, 2.0)) / line));
-    };
-    if (!is_compact_) find_ghosts();
-    if (ghosts_.size() > spare_lines(px(kGhostLine))) ghosts_.clear();
-    free -= px(kGhostLine) * static_cast<double>(ghosts_.size());
-    has_all_buffers_ = scene_.view.zoom > 0 && free >= row + px(kBufferLine);
-    if (!has_all_buffers_)
-      choose_buffered(std::min(kWatchersWithBuffers, spare_lines(px(kBufferLine))));
-    free -= px(kBufferLine) * static_cast<double>(buffered_.size());
-    const double extra = has_all_buffers_ ? px(kBufferLine) : 0;
-    share_rows(static_cast<std::size_t>(std::max(1.0, free / (row + extra) + 1e-6)));
+    const double tight = px(kTightWatcherRow);
+    const double free = hand_out_height(count, tight);
+    // The rows move closer together before one of them is folded.
+    double row = footer_.has_band() ? px(kFoldedWatcherRow) : tight;
+    if (scene_.view.zoom < 0 || count * px(kTightestWatcherRow) <= free)
+      row = px(kTightestWatcherRow);
+    share_rows(static_cast<std::size_t>(std::max(1.0, free / row + 1e-6)));
     choose_lines();
     const auto shown = static_cast<double>(std::max<std::size_t>(1, shown_.size()));
-    pitch_ = std::clamp(free / shown - extra, row, px(kRoomyWatcherRow));
-    const double spare = is_compact_ ? 0 : free - shown * (pitch_ + extra);
-    gap_ = std::clamp(spare / static_cast<double>(section_count()), 0.0, px(kSectionGap));
+    const double each =
+        (free - (ghosts_.empty() && footer_.has_band() ? px(kGhostLine) : 0)) / shown;
+    const bool labels_all = each >= px(kLabeledTrack);
+    pitch_ = labels_all ? std::min(px(kTallestWatcherRow), (each + 2 * px(kLabeledTrack)) / 3)
+                        : std::clamp(each, std::min(row, free / shown), px(kRoomyWatcherRow));
+    gap_ = std::clamp((each - pitch_) * shown / static_cast<double>(section_count()), 0.0,
+                      px(kSectionGap));
+  }
+
+  double height_of(const ShownWatcher& one) const {
+    return labeled_.contains(one.line.watcher_key) ? std::max(px(kLabeledTrack), pitch_) : pitch_;
+  }
+
+  void record_framing() {
+    Framing& framing = canvas_.picture().framing;
+    framing.has_band = buffers_height_ > 0;
+    for (const ShownWatcher& one : shown_)
+      framing.keys.push_back(watch::to_text(one.line.watcher_key));
   }
 
   // How much a section's next line deserves a row; 0 is the most urgent.
   int urgency_of(const WatcherLine& next, std::size_t section, bool is_first) const {
     if (is_first && (next.touched() || next.is_named)) return 0;
     if (is_open(section)) return 1;
-    return next.relevance != WatcherRelevance::None || (is_first && section != 3) ? 2 : 3;
+    return next.relevance < WatcherRelevance::Shown || (is_first && section != 3) ? 2 : 3;
   }
 
   // Hands out the rows one at a time: first to the most interesting line, then to each group in turn.
@@ -224,7 +284,7 @@ class WatcherPainter {
     prefix_ = shared_prefix(ranges);
     std::vector<std::string> texts;
     double name_width = 0;
-    double range_width = px(52);
+    double range_width = px(30);
     for (std::size_t i = 0; i < shown_.size(); ++i) {
       texts.push_back(range_label(ranges[i], prefix_));
       name_width = std::max(name_width, canvas_.text_width(names[i], Face::DenseStrong));
@@ -234,7 +294,7 @@ class WatcherPainter {
     range_left_ = px(kWatcherIndent) + std::min(name_width + px(8), wide * 0.2);
     axis_left_ =
         std::min(range_left_ + range_width + px(12), std::max(wide * 0.4, range_left_ + px(60)));
-    status_left_ = wide - std::clamp(wide * 0.21, px(64), px(150));
+    status_left_ = wide - std::clamp(wide * 0.22, px(72), px(160));
     const TextMeasurer& measurer = *scene_.metrics.measurer;
     texts = distinct_labels(texts, {measurer, Face::MonoDense, axis_left_ - range_left_ - px(9)});
     names =
@@ -250,6 +310,9 @@ class WatcherPainter {
     if (const auto* need = compared<HistoryNeed>(scene_)) return need->needed;
     if (const auto* start = compared<WatcherStart>(scene_)) return start->revision;
     if (const auto* state = compared<CatchUpState>(scene_)) return state->needed;
+    if (const auto* scan = compared<CatchUpScan>(scene_)) return scan->first;
+    if (const auto* room = compared<ChannelRoom>(scene_); room != nullptr && room->kept != 0)
+      return room->kept;
     const auto* named = scene_.evidence.find(narration::NamedItem::Kind::Revision);
     return named == nullptr ? links_.revision : static_cast<std::int64_t>(named->number);
   }
@@ -259,7 +322,11 @@ class WatcherPainter {
     std::vector<std::int64_t> out{subject_revision(), compacted()};
     std::set<std::int64_t, std::greater<>> events;
     for (const ShownWatcher& one : shown_) {
-      if (one.section != 0) out.push_back(one.events.first_needed());
+      const WatchKnowledge& known = one.events.knowledge();
+      if (one.section != 0) out.push_back(one.line.watcher->min_revision);
+      if (!known.missed.empty())
+        out.insert(out.end(), {known.missed.front(), known.read, known.began});
+      out.append_range(held_revisions(*memory_, one.line.watcher_key) | std::views::take(1));
       events.insert_range(one.events.recent() | std::views::keys);
     }
     if (compacted() > 2) out.push_back(compacted() - 1);
@@ -270,25 +337,61 @@ class WatcherPainter {
 
   // -- Drawing
 
-  void draw_groups() {
-    const RevisionAxis axis(canvas_,
-                            Rect(Point(axis_left_, px(2)), Point(status_left_ - px(12), bottom_)),
-                            newest_revision(*memory_), compacted(), wanted_revisions());
+  // A short history has wide columns. After a step they keep their width, as long as they suffice.
+  std::int64_t axis_slots() {
+    const Framing* held = scene_.held_framing();
+    const std::int64_t needed = newest_revision(*memory_) - 1;
+    const bool holds = held != nullptr && held->slots >= needed;
+    return canvas_.picture().framing.slots =
+               holds ? held->slots : std::max<std::int64_t>(3, needed + needed / 4);
+  }
+
+  void draw_axis(const RevisionAxis& axis) {
     axis.draw_ground();
-    if (has_axis_parts()) axis.draw_parts(canvas_.line_at(px(2), px(kAxisParts)));
-    const bool is_lost =
-        subject_revision() < compacted() && compared<HistoryNeed>(scene_) != nullptr;
-    axis.draw_numbers(canvas_.line_at(top_ - px(kAxisNumbers), px(kAxisNumbers - 2)), scene_.member,
-                      subject_revision(), is_lost ? Color::Bad : Color::Accent);
-    double y = is_compact_ ? draw_section_strip(top_) : top_;
+    std::map<std::int64_t, Color> colors{
+        {subject_revision(),
+         scene_.comparison == nullptr ? Color::Accent : comparison_color(*scene_.comparison)}};
+    for (const ShownWatcher& one : shown_) {
+      for (const std::int64_t revision : one.events.knowledge().missed)
+        colors[revision] = Color::Bad;
+    }
+    const Rect numbers = canvas_.line_at(px(2), px(kAxisNumbers - 2));
+    draw_axis_title(canvas_, Rect(numbers.top_left(), Point(axis_left_ - px(6), numbers.bottom())),
+                    prefix_);
+    axis.draw_numbers(numbers, scene_.member, colors);
+    if (has_axis_parts_)
+      axis.draw_parts(canvas_.line_at(numbers.bottom(), px(kAxisParts)), memory_->backend, prefix_);
+  }
+
+  void draw_buffers(double top) {
+    const auto subject = std::ranges::max_element(shown_, {}, [&](const ShownWatcher& one) {
+      return std::pair(interest_in_buffers(one), one.line.touched());
+    });
+    const double spare = footer_.top() - top - buffers_height_;
+    if (buffers_height_ > 0 && subject->section != 3)
+      draw_stream_buffers(canvas_, scene_, canvas_.line_at(top + spare / 2, buffers_height_),
+                          *subject);
+  }
+
+  void draw_groups() {
+    double bottom = top_ + px(kGhostLine) * static_cast<double>(ghosts_.size()) +
+                    (has_bands_ ? px(kSectionHeader) : 0) * static_cast<double>(section_count()) +
+                    gap_ * static_cast<double>(section_count() - 1);
+    for (const ShownWatcher& one : shown_) bottom += height_of(one);
+    const RevisionAxis axis(
+        canvas_, Rect(Point(axis_left_, px(2)), Point(status_left_ - px(12), bottom - 1)),
+        {newest_revision(*memory_), compacted(), axis_slots(), wanted_revisions()});
+    draw_axis(axis);
+    double y = top_;
     for (std::size_t section = 0; section < section_count(); ++section) {
-      if (!is_compact_) y = draw_section_header(section, y);
+      if (has_bands_) y = draw_section_header(section, y);
       for (const ShownWatcher& one : shown_) {
         if (one.section == section) y = draw_row(one, axis, y);
       }
       if (ghosts_.contains(section)) y = draw_ghost(*ghosts_.at(section), y);
       y += gap_;
     }
+    draw_buffers(bottom);
     if (moved_from_.is_null() || moved_to_.is_null()) return;
     canvas_.picture().begin({.name = "move arrow", .quiet = true});
     draw_curved_arrow(canvas_, moved_from_, {0, (moved_from_.y() + moved_to_.y()) / 2}, moved_to_);
@@ -311,7 +414,10 @@ class WatcherPainter {
     canvas_.picture().item(item);
     Rect line = from_x(band, px(kWatcherIndent)).adjusted(0, 0, -px(7), 0);
     const std::string title = text("{} {}", look.name, with_commas(list_.totals[section]));
-    line = from_x(line, canvas_.write(line, title, Color::Text, Face::DenseStrong) + px(10));
+    line = from_x(
+        line, canvas_.write(line, title, list_.totals[section] == 0 ? Color::Muted : Color::Text,
+                            Face::DenseStrong) +
+                  px(10));
     const std::size_t hidden = list_.matching[section] - rows_[section];
     if (is_open(section) || hidden > 0) {
       const std::string label =
@@ -324,7 +430,7 @@ class WatcherPainter {
     return y + px(kSectionHeader);
   }
 
-  // In a low panel the groups' names share one line, and a row outside the synced group says where it is.
+  // Without any rows, the groups' names share one line.
   double draw_section_strip(double y) {
     const double each = (canvas_.width() - px(7)) / static_cast<double>(section_count());
     for (std::size_t section = 0; section < section_count(); ++section) {
@@ -357,10 +463,16 @@ class WatcherPainter {
 
   void write_status(const ShownWatcher& one, Rect at) {
     std::vector<std::string> status = watcher_status(scene_, changes_, one);
-    if (is_compact_ && one.section != 0) status = {kSectionLooks[one.section].name};
+    if (!has_bands_ && one.section != 0) status = {kSectionLooks[one.section].name};
+    const watch::StreamId stream = one.line.watcher_key.stream;
+    const auto is_on_it = [&](const ShownWatcher& other) {
+      return other.line.watcher_key.stream == stream;
+    };
+    if (status.front().empty() && std::ranges::count_if(shown_, is_on_it) > 1)
+      status = {text("shares stream s{}", stream.value()), text("on s{}", stream.value())};
     status.emplace_back();
     const bool is_bad =
-        one.section >= 2 || (one.section == 1 && one.events.first_needed() < compacted());
+        one.section >= 2 || (one.section == 1 && one.line.watcher->min_revision < compacted());
     const Color calm = is_now(one) ? Color::Accent : Color::Muted;
     const Color color = is_bad ? Color::Bad : calm;
     std::vector<std::string> outcomes = watcher_outcome(scene_, one);
@@ -376,30 +488,26 @@ class WatcherPainter {
 
   double draw_row(const ShownWatcher& one, const RevisionAxis& axis, double y) {
     const std::string id = watch::to_text(one.line.watcher_key);
-    const double high = pitch_ + (shows_buffers(one) ? px(kBufferLine) : 0);
+    const double high = height_of(one);
     const Rect area(px(kWatcherIndent - 5), y + 1, canvas_.width() - px(kWatcherIndent), high - 2);
-    const auto cell = [&](double x, double end) { return Rect(x, y, end - x, pitch_); };
-    const Color ink = one.section == 3 ? Color::Muted : Color::Text;
-    canvas_.picture().begin({.name = "buffers " + id, .quiet = true});
-    if (shows_buffers(one)) {
-      const double top = y + pitch_ - (pitch_ - px(kTightWatcherRow)) / 4 - px(1);
-      draw_watch_buffers(
-          canvas_, Rect(px(kWatcherIndent + 4), top, area.width() - px(16), px(kBufferLine - 3)),
-          buffers_of(scene_, one));
-    }
+    const auto cell = [&](double x, double end) { return Rect(x, y, end - x, high); };
+    // Beside the step's subject, the other watchers step back.
+    const bool has_subject = scene_.comparison != nullptr && scene_.comparison->watcher;
+    const Color ink =
+        one.section == 3 || (has_subject && !is_now(one)) ? Color::Muted : Color::Text;
     canvas_.picture().begin({.name = "watcher " + id});
     canvas_.outline(area, Color::None, is_now(one) ? Color::Accent : Color::None, 1, false);
     canvas_.write(cell(px(kWatcherIndent), range_left_ - px(2)), one.name, ink, Face::DenseStrong);
     canvas_.write(cell(range_left_, axis_left_ - px(7)), one.range, ink, Face::MonoDense);
     write_status(one, cell(std::min(status_left_, axis.now() + px(16)), area.right() - px(4)));
-    draw_watcher_track(canvas_, axis, cell(axis_left_, status_left_), one, compacted());
+    draw_watcher_track(canvas_, axis, cell(area.left(), area.right()), one, compacted(), legend_);
     canvas_.picture().item(
         {.area = area,
          .name = describe_watcher(scene_, changes_, one) + highlight_of(one).suffix(),
          .ref = {.kind = Ref::Kind::Watcher, .member = scene_.member, .text = id}});
     const narration::StateChange* main = main_change(changes_);
     if (main != nullptr && changed_watcher(*main) == one.line.watcher_key)
-      moved_to_ = {area.left(), y + pitch_ / 2};
+      moved_to_ = {area.left(), y + high / 2};
     return y + high;
   }
 
@@ -431,6 +539,7 @@ class WatcherPainter {
   }
 
   void draw_empty(const Rect& area) {
+    canvas_.picture().begin({.name = "empty state", .quiet = true});
     if (!memory_->watches.watchers().empty()) {
       return canvas_.empty_state(area, "No watcher matches the filter.",
                                  "Type part of a key or of a watcher's name.");
@@ -456,50 +565,77 @@ class WatcherPainter {
     return out;
   }
 
-  void draw_footer() {
-    Rect line = canvas_.line_at(bottom_ + px(1), px(kWatcherFooter - 2));
+  void draw_tools() {
+    if (!footer_.has_tools()) return;
+    Rect& line = footer_.line();
+    if (!shown_.empty()) canvas_.controls(line);
+    if (!memory_->watches.watchers().empty() || !scene_.view.filter.empty())
+      footer_.draw_filter(scene_.view.filter, "Filter by range or name");
     const ShownWatcher* paused = paused_reader();
-    // In a narrow panel, a paused reader needs the room of the buttons. The wheel and the keys still work.
-    if (!shown_.empty() && (paused == nullptr || line.width() >= px(520))) canvas_.controls(line);
     canvas_.member_link(line, paused == nullptr ? line.width() / 2 : 0);
-    if (paused != nullptr) {
-      const std::string& name = paused->owner.name;
-      canvas_.link(line, "Resume reading",
-                   {.name = text("Resume reading {}", describe_paused_reader(scene_, *paused)),
-                    .command = "resume " + script::word_text(name)});
+    if (paused == nullptr) return;
+    canvas_.link(line,
+                 canvas_.fitting({"Resume reading", "Resume"}, line.width() / 2, Face::DenseStrong),
+                 {.name = text("Resume reading {}", describe_paused_reader(scene_, *paused)),
+                  .command = "resume " + script::word_text(paused->owner.name)});
+  }
+
+  ViewCaption caption_of_missed_writes() const {
+    for (const ShownWatcher& one : shown_) {
+      const WatchKnowledge& known = one.events.knowledge();
+      if (known.missed.empty()) continue;
+      return {text("{} {}", describe_missed_writes(known), advise_on_missed_writes(known)),
+              Color::Bad};
     }
-    if (!shown_.empty()) draw_track_legend(canvas_, line);
+    return {};
+  }
+
+  // Harm comes before a delivery. The rows say as much as the caption, so in a low panel the legend keeps its line.
+  void draw_footer() {
+    draw_tools();
+    const ViewCaption change = change_caption(scene_, ChangeView::Watchers);
+    const ViewCaption missed = caption_of_missed_writes();
+    ViewCaption caption = comparison_caption(scene_.comparison);
+    for (const ViewCaption& one : {missed, change, caption}) footer_.name(one.text);
+    const bool has_moved =
+        !changes_.empty() && main_change(changes_)->as<narration::WatcherMoved>() != nullptr;
+    if (caption.empty()) caption = missed.empty() || has_moved ? change : missed;
+    if (footer_.has_band()) footer_.write(caption);
+    draw_track_legend(canvas_, footer_.line(), legend_);
   }
 
   const Scene& scene_;
   const server::VolatileState* memory_;
   Canvas canvas_;
+  ViewFooter footer_;
   SelectionLinks links_;
   WatcherOwners owners_;
   ShownChanges changes_;
   WatcherList list_;
   std::map<std::size_t, const narration::StateChange*> ghosts_;  // by section
-  std::set<watch::WatcherKey> buffered_;                         // those whose buffers are shown
+  std::set<watch::WatcherKey> labeled_;                          // those with a tall row
   std::array<std::size_t, kWatcherSections> rows_{};
   std::vector<ShownWatcher> shown_;
+  TrackLegend legend_;
   Bytes prefix_;
   Point moved_from_;
   Point moved_to_;
   double top_ = 0;  // of the groups
-  double bottom_ = 0;
+  double buffers_height_ = 0;
   double pitch_ = 0;
   double gap_ = 0;  // below each group
   double range_left_ = 0;
   double axis_left_ = 0;
   double status_left_ = 0;
-  bool has_all_buffers_ = false;
-  bool is_compact_ = false;
+  bool has_bands_ = false;  // otherwise a row outside the synced group says where it is
+  bool has_axis_parts_ = false;
 };
 
 }  // namespace
 
 Picture draw_watchers(const Scene& scene) {
-  return WatcherPainter(scene).draw();
+  return draw_fitted(scene, {natural_size_of_watchers,
+                             [](const Scene& one) { return WatcherPainter(one).draw(); }});
 }
 
 }  // namespace orrery::scene

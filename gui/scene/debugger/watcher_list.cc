@@ -7,9 +7,13 @@
 #include "gui/scene/actions/client_connections.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/changes/shown_changes.h"
+#include "gui/scene/queries/watch_knowledge.h"
 
 namespace orrery::scene {
 namespace {
+
+constexpr std::size_t kWatchesOfAReader =
+    16;  // a client with more is not searched for missed writes
 
 // Collects what a step did to watchers outside their own records: in their channels and at their clients.
 class UpdateCollector {
@@ -105,6 +109,8 @@ class WatcherLister {
   WatcherList list(std::size_t max_rows) {
     find_updates();
     find_named();
+    find_missed_writes();
+    find_shown();
     count_sections();
     for (const auto& [watcher_key, line] : relevant_lines_) add(line, true);
     const bool reads_all = !filter_.empty() || links_.range || !links_.keys.empty();
@@ -136,24 +142,45 @@ class WatcherLister {
         });
     for (const auto& [watcher_key, relevance] :
          UpdateCollector(scene_, *scene_.running(scene_.member)).collect()) {
-      const watch::Watcher* watcher = watches_.find(watcher_key);
-      if (watcher == nullptr) continue;
-      WatcherLine& line =
-          relevant_lines_.try_emplace(watcher_key, WatcherLine{watcher_key, watcher, watcher})
-              .first->second;
-      line.relevance = std::min(line.relevance, relevance);
+      note_line(watcher_key, relevance);
     }
   }
 
-  void find_named() {
-    const auto watcher_key = watcher_of_sentence(scene_);
-    if (!watcher_key) return;
-    const watch::Watcher* watcher = watches_.find(*watcher_key);
+  // Null if the member has no such watcher.
+  WatcherLine* note_line(std::optional<watch::WatcherKey> watcher_key, WatcherRelevance relevance) {
+    const watch::Watcher* watcher = watcher_key ? watches_.find(*watcher_key) : nullptr;
+    if (watcher == nullptr) return nullptr;
     WatcherLine& line =
         relevant_lines_.try_emplace(*watcher_key, WatcherLine{*watcher_key, watcher, watcher})
             .first->second;
-    line.relevance = std::min(line.relevance, WatcherRelevance::Selected);
-    line.is_named = true;
+    line.relevance = std::min(line.relevance, relevance);
+    return &line;
+  }
+
+  void find_named() {
+    if (WatcherLine* line = note_line(watcher_of_sentence(scene_), WatcherRelevance::Selected))
+      line->is_named = true;
+  }
+
+  void find_missed_writes() {
+    for (const auto& [no, client] : scene_.now.clients()) {
+      if (client->calls().empty() || client->watches().size() > kWatchesOfAReader) continue;
+      for (const auto& [number, watch] : client->watches()) {
+        if (watch.via != scene_.member || knowledge_of(scene_.now, no, watch).missed.empty())
+          continue;
+        WatcherLine* line =
+            note_line(narration::watcher_of(scene_.now, no, watch), WatcherRelevance::HasMissed);
+        if (line != nullptr) line->has_missed = true;
+      }
+    }
+  }
+
+  // After a step, a row goes only to make room for a watcher that the step concerns.
+  void find_shown() {
+    const Framing* held = scene_.held_framing();
+    if (held == nullptr || scene_.view.row) return;
+    for (const std::string& name : held->keys)
+      note_line(parse_watcher_key(name), WatcherRelevance::Shown);
   }
 
   // The store counts its two groups. The rest, which is usually nothing, has to be looked for.

@@ -31,7 +31,9 @@ enum class WatcherRelevance : std::uint8_t {
   // The last step did not touch the rest.
   Marked,  // by a change that the view still shows
   Selected,
+  HasMissed,  // a write between its client's read and its own start
   StillPaused,
+  Shown,  // before the step
   None,
 };
 
@@ -41,6 +43,7 @@ struct WatcherLine {
   const watch::Watcher* old = nullptr;
   WatcherRelevance relevance = WatcherRelevance::None;
   bool is_named = false;  // by the sentence
+  bool has_missed = false;
 
   bool touched() const { return relevance < WatcherRelevance::Marked; }
 };

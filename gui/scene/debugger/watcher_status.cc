@@ -19,11 +19,6 @@ std::string size_text(std::uint64_t bytes) {
   return bytes < 10'000 ? text("{} B", bytes) : text("{} kB", bytes / 1'000);
 }
 
-double share_of_capacity(std::uint64_t used, std::uint64_t capacity) {
-  return std::min(
-      1.0, static_cast<double>(used) / static_cast<double>(std::max<std::uint64_t>(1, capacity)));
-}
-
 // The watch, if only its application is paused, so that its client library keeps reading.
 const client::Watch* buffering_watch(const ShownWatcher& one) {
   const client::Watch* watch = one.owner.watch;
@@ -57,25 +52,18 @@ const narration::StateChange* latest_change(const ShownChanges& changes, const S
 StatusWords against_history(std::int64_t needed, std::int64_t compacted) {
   if (needed >= compacted) {
     return {text("needs {}, and the history begins at {}", needed, compacted),
-            text("needs {}; history from {}", needed, compacted),
-            text("{} \u2265 {}", needed, compacted)};
+            text("needs {}, in the history", needed), text("needs {}", needed)};
   }
   return {text("needs {}, but the history begins at {}", needed, compacted),
-          text("needs {}, compacted", needed), "too late"};
+          text("needs {}, compacted", needed), text("needs {}", needed)};
 }
 
-// What a watcher is owed, which is all that there is to say while nothing happens to it.
+// Where a watcher stands, which is all that there is to say while nothing happens to it.
 StatusWords backlog_of(const Scene& scene, const ShownWatcher& one) {
-  const std::optional<std::uint64_t> owed = one.events.owed_count();
-  const std::int64_t behind =
-      scene.running(scene.member)->store.current_revision() + 1 - one.events.first_needed();
-  if (one.section == 0 || behind <= 0) return {one.owner.paused ? "reader paused" : "", ""};
+  if (one.section == 0) return {one.owner.paused ? "reader paused" : "", ""};
+  const std::int64_t next = one.line.watcher->min_revision;
   const std::int64_t compacted = scene.running(scene.member)->store.compact_revision();
-  if (one.events.first_needed() < compacted)
-    return against_history(one.events.first_needed(), compacted);
-  if (owed) return {text("{} to send", *owed)};
-  return {counted(static_cast<std::uint64_t>(behind), "revision") + " behind",
-          text("{} behind", behind), "behind"};
+  return next < compacted ? against_history(next, compacted) : StatusWords{text("minRev {}", next)};
 }
 
 StatusWords advance_of(const Scene& scene, const ShownWatcher& one) {
@@ -111,7 +99,9 @@ StatusWords news_of(const Scene& scene, const ShownWatcher& one) {
     case WatcherRelevance::Removed:
     case WatcherRelevance::Marked:
     case WatcherRelevance::Selected:
+    case WatcherRelevance::HasMissed:
     case WatcherRelevance::StillPaused:
+    case WatcherRelevance::Shown:
     case WatcherRelevance::None: break;
   }
   return backlog_of(scene, one);
@@ -120,10 +110,10 @@ StatusWords news_of(const Scene& scene, const ShownWatcher& one) {
 // What the step compared, if it was about this watcher.
 StatusWords operands_of(const Scene& scene, const ShownWatcher& one) {
   if (scene.comparison == nullptr || scene.comparison->watcher != one.line.watcher_key) return {};
-  if (const auto* room = compared<ChannelRoom>(scene)) {
+  if (compared<ChannelRoom>(scene) != nullptr) {
     if (scene.comparison->held) return {"event queued", "queued"};
-    return {text("all {} slots of its channel are taken", room->slots), "no room in the channel",
-            "channel full", "full"};
+    return one.section == 2 ? StatusWords()
+                            : StatusWords{"no room in the channel", "channel full", "full"};
   }
   const auto against_store = [](const char* verb, std::int64_t revision, std::int64_t store) {
     const char* const sign = revision > store ? ">" : "\u2264";
@@ -140,39 +130,7 @@ StatusWords operands_of(const Scene& scene, const ShownWatcher& one) {
   return {};
 }
 
-StatusWords outcome_of_send(const ChannelRoom& room, bool fits, const ShownWatcher& one) {
-  if (fits) {
-    return {text("its channel had room: {} of {} slots taken", room.used, room.slots),
-            "its channel had room"};
-  }
-  if (one.section != 2) return {"so it is tried again later", "retried later"};
-  return {text("so revision {} waits for a retry", one.events.first_needed()),
-          text("so {} must wait", one.events.first_needed())};
-}
-
 }  // namespace
-
-std::vector<WatchBuffer> buffers_of(const Scene& scene, const ShownWatcher& one) {
-  std::vector<WatchBuffer> out;
-  if (const watch::WatchStream* stream = stream_of_watcher(scene, one)) {
-    const watch::EventChannel& channel = stream->events;
-    out.push_back({"channel", text("{}/{}", channel.used(), channel.slots()),
-                   share_of_capacity(channel.used(), channel.slots())});
-  }
-  const SendQueueFill queue =
-      send_queue_of(*scene.running(scene.member), one.line.watcher_key.stream);
-  if (queue.quota > 0) {
-    out.push_back(
-        {"send queue", size_text(queue.bytes), share_of_capacity(queue.bytes, queue.quota)});
-    out.push_back({"window", size_text(queue.unacknowledged),
-                   share_of_capacity(queue.unacknowledged, queue.window)});
-  }
-  if (one.owner.watch != nullptr && one.owner.watch->app_paused)
-    out.push_back({"client buffer", with_commas(one.owner.watch->buffered_events)});
-  if (one.owner.watch != nullptr && one.owner.watch->paused)
-    out.push_back({"client", "not reading"});
-  return out;
-}
 
 std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& changes,
                                         const ShownWatcher& one) {
@@ -194,7 +152,7 @@ std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& 
   if (delivery == nullptr) return news_of(scene, one);
   const auto& delivered = *delivery->as<narration::WatchDelivered>();
   const char* const what = delivered.events == 0 ? "progress:" : "delivered";
-  return {text("{} revision {}", what, delivered.revision), text("{} {}", what, delivered.revision),
+  return {text("{} revision {}", what, delivered.revision),
           delivered.events == 0 ? "progress" : "delivered"};
 }
 
@@ -202,7 +160,10 @@ std::vector<std::string> watcher_outcome(const Scene& scene, const ShownWatcher&
   const Comparison* last = scene.comparison;
   if (last == nullptr || last->watcher != one.line.watcher_key) return {};
   if (last->is_rule_off) return {"yet it goes on: a safety rule is off", "a rule is off"};
-  if (const auto* room = last->as<ChannelRoom>()) return outcome_of_send(*room, last->held, one);
+  if (last->as<CatchUpScan>() != nullptr) return {};
+  if (last->as<ChannelRoom>() != nullptr)
+    return last->held ? StatusWords{"its channel had room"}
+                      : StatusWords{"so it is tried again later", "retried later"};
   if (const auto* need = last->as<HistoryNeed>()) {
     if (last->held) return {"so it can catch up"};
     return {need->is_canceled ? "so it is canceled" : "so it cannot catch up"};
@@ -232,6 +193,7 @@ std::string describe_watcher(const Scene& scene, const ShownChanges& changes,
         text("client c{}{}", one.owner.client,
              is_live ? ": " + received_events_text(scene.now, one.owner.client, *watch) : ""));
   }
+  parts.push_back(describe_missed_writes(one.events.knowledge()));
   std::erase(parts, "");
   return joined(parts, "; ");
 }

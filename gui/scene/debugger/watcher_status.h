@@ -1,4 +1,4 @@
-// Words the state of one watcher for the Watcher groups view: its status, its buffers and its accessible name.
+// Words the state of one watcher for the Watcher groups view: its status and its accessible name.
 #pragma once
 
 #include <array>
@@ -18,7 +18,7 @@ struct SectionLook {
 };
 
 inline constexpr std::array<SectionLook, kWatcherSections> kSectionLooks{{
-    {"synced", "owed nothing: gets writes at once"},
+    {"synced", "up to date: gets each write at once"},
     {"unsynced", "behind: catches up from history"},
     {"victims", "too slow: channel full, retried later"},
     {"canceled", "gets no more events"},
@@ -33,16 +33,6 @@ struct ShownWatcher {
   std::string name = {};
   std::string range = {};
 };
-
-// One of the buffers between the store and the application.
-struct WatchBuffer {
-  std::string name;
-  std::string amount;
-  double share = -1;  // how full it is, from 0 to 1; negative if it has no bound
-};
-
-// In the order in which an event passes them.
-std::vector<WatchBuffer> buffers_of(const Scene& scene, const ShownWatcher& one);
 
 // What the step did to the watcher, or else what holds it up. Longest first; the first may be empty.
 std::vector<std::string> watcher_status(const Scene& scene, const ShownChanges& changes,

@@ -1,6 +1,7 @@
 #include "gui/scene/debugger/watcher_track.h"
 
 #include <algorithm>
+#include <array>
 
 #include "base/text.h"
 
@@ -8,17 +9,34 @@ namespace orrery::scene {
 namespace {
 
 // Lengths are in pixels at a text size of 100 %.
-constexpr double kEventDot = 4.5;
-constexpr double kBufferGauge = 46;
-constexpr double kLeastBufferGauge = 14;
-constexpr double kBufferArrow = 14;
+constexpr double kTrackLabel = 14;
+constexpr double kTrackBand = 22;
 
-void draw_event_dot(Canvas& canvas, Point at, EventProgress progress, Color owed) {
-  const double radius = canvas.px(kEventDot);
-  if (progress == EventProgress::Owed)
-    return canvas.picture().circle(at, radius, Color::Card, owed, 1.6);
-  canvas.picture().circle(at, radius,
-                          progress == EventProgress::Received ? Color::Frame : Color::Accent);
+struct EventLook {
+  Color fill;
+  Color pen;
+  bool is_dashed;
+  const char* label;
+};
+
+// In the order of EventProgress.
+constexpr std::array<EventLook, 6> kEventLooks{{
+    {Color::Wire, Color::None, false, "read by a get"},
+    {Color::Muted, Color::None, false, "received"},
+    {Color::Accent, Color::None, false, "in a buffer"},
+    {Color::Card, Color::Bad, true, "kept for a retry"},
+    {Color::Card, Color::Accent, false, "owed"},
+    {Color::Card, Color::Bad, false, "never seen"},
+}};
+
+void draw_event_dot(Canvas& canvas, const Rect& at, EventProgress progress) {
+  const EventLook& look = kEventLooks.at(static_cast<std::size_t>(progress));
+  canvas.picture().add({.kind = Shape::Kind::Ellipse,
+                        .at = at,
+                        .fill = look.fill,
+                        .pen = look.pen,
+                        .width = canvas.px(1.6),
+                        .dashed = look.is_dashed});
 }
 
 void draw_bookmark(Canvas& canvas, Point tip, Color color) {
@@ -28,99 +46,132 @@ void draw_bookmark(Canvas& canvas, Point tip, Color color) {
                         .icon = Icon::Arrow});
 }
 
-void draw_buffer_gauge(Canvas& canvas, Rect bar, double share) {
-  canvas.picture().round(bar, Color::Line, Color::None, 1, canvas.px(2));
-  bar.set_width(share > 0 ? std::max(canvas.px(2), bar.width() * share) : 0);
-  canvas.picture().round(bar, share >= 1 ? Color::Bad : Color::Accent, Color::None, 1,
-                         canvas.px(2));
-}
+class TrackPainter {
+ public:
+  TrackPainter(Canvas& canvas, const RevisionAxis& axis, const Rect& row, const ShownWatcher& one)
+      : canvas_(canvas),
+        axis_(axis),
+        row_(row),
+        one_(one),
+        known_(one.events.knowledge()),
+        y_(row.centre().y()),
+        high_(std::min(row.height() - px(3), px(kTrackBand))) {}
 
-std::string buffer_label(const WatchBuffer& buffer, bool has_amount) {
-  const bool is_full = buffer.share >= 1;
-  if (!has_amount && buffer.share >= 0) return buffer.name;
-  return text("{} {}{}", buffer.name, buffer.amount, is_full ? ", full" : "");
-}
+  void draw(std::int64_t compacted, TrackLegend& legend) {
+    canvas_.picture().line({known_.read > 0 ? axis_.left() : axis_.x_of(known_.began), y_},
+                           {axis_.now(), y_}, Color::Line, px(1.4));
+    draw_knowledge();
+    // A synced watcher's minRev only tells when it last had an event.
+    if (one_.section != 0 && one_.line.relevance != WatcherRelevance::Removed) {
+      const std::int64_t next = one_.line.watcher->min_revision;
+      const bool is_lost = next < compacted;
+      draw_band(axis_.x_of(next), axis_.now(), is_lost ? Color::RemovedTint : Color::SelectedTint);
+      draw_bookmark(canvas_, {axis_.x_of(next) + px(1), y_}, is_lost ? Color::Bad : Color::Accent);
+      legend.has_bookmark = true;
+    }
+    const double radius = std::clamp(std::min(high_, axis_.step()) * 0.27, px(4.5), px(6.5));
+    for (const auto& [revision, x] : axis_.columns()) {
+      const std::optional<EventProgress> progress = one_.events.at(revision);
+      if (!progress) continue;
+      legend.events.insert(*progress);
+      canvas_.picture().begin(
+          {.name = text("event {} of {}", revision, watch::to_text(one_.line.watcher_key)),
+           .quiet = true});
+      draw_event_dot(canvas_, Rect::around({x + axis_.step() / 2, y_}, radius), *progress);
+    }
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+  bool has_labels() const { return row_.height() >= px(kLabeledTrack) - 1e-6; }
+
+  void draw_band(double from, double to, Color fill) {
+    canvas_.picture().add({.kind = Shape::Kind::Round,
+                           .at = Rect(from, y_ - high_ / 2, std::max(0.0, to - from), high_),
+                           .fill = fill,
+                           .radius = px(4),
+                           .alpha = 0.85});
+  }
+
+  // The lines of the axis pass behind the words.
+  void write_label(const Rect& line, std::vector<std::string> labels, Color color, Align align) {
+    labels.emplace_back();
+    const Face face = color == Color::Bad ? Face::SmallStrong : Face::Small;
+    const std::string label = canvas_.fitting(labels, line.width() - 2, face);
+    if (label.empty()) return;
+    const double wide = canvas_.text_width(label, face) + 2;
+    const Rect at(line.left() + (line.width() - wide) * static_cast<int>(align) / 2, line.top(),
+                  wide, line.height());
+    canvas_.picture().box(at.adjusted(-px(2), 0, px(2), 0), Color::Card);
+    canvas_.write(at, label, color, face, Align::Centre);
+  }
+
+  // A post on the track, with its label to the left or the right of its top.
+  void draw_post(double x, const std::vector<std::string>& labels, bool is_left) {
+    const double top = y_ - high_ / 2 - (has_labels() ? px(kTrackLabel - 2) : 0);
+    if (has_labels()) {
+      const double from = is_left ? row_.left() + px(4) : x + px(5);
+      const double to = is_left ? x - px(5) : row_.right() - px(4);
+      write_label(Rect(from, top - px(1), to - from, px(kTrackLabel - 2)), labels, Color::Accent,
+                  is_left ? Align::Right : Align::Left);
+    }
+    canvas_.picture().line({x, top}, {x, y_ + high_ / 2}, Color::Accent, px(1.5));
+  }
+
+  void draw_knowledge() {
+    if (known_.began == 0 || (known_.read == 0 && !has_labels())) return;
+    const double read = axis_.x_of(known_.read + 1);
+    const double began = axis_.x_of(known_.began);
+    const bool is_read_first = known_.read < known_.began;
+    if (known_.read > 0) {
+      if (is_read_first) draw_band(axis_.left(), read, Color::SelectedTint);
+      if (!known_.missed.empty()) draw_band(read, began, Color::RemovedTint);
+      draw_post(read,
+                {text("c{}'s get read up to {}", known_.client, known_.read),
+                 text("get up to {}", known_.read)},
+                is_read_first);
+    }
+    const bool is_ahead = one_.line.watcher->min_revision == known_.began && began >= axis_.now() &&
+                          one_.line.watcher->start_revision > 0;
+    const std::string start = text("{} {}", is_ahead ? "starts at" : "began at", known_.began);
+    // The status stands to the right of the axis.
+    const bool is_left = known_.read > 0 ? !is_read_first : began > axis_.now() - px(110);
+    draw_post(began, {text("{} {}", one_.name, start), start}, is_left);
+    if (known_.missed.empty() || !has_labels()) return;
+    const double middle =
+        (axis_.x_of(known_.missed.front()) + axis_.x_of(known_.missed.back() + 1)) / 2;
+    write_label(Rect(middle - px(50), y_ + high_ / 2 + px(1), px(100), px(kTrackLabel - 2)),
+                {"never seen"}, Color::Bad, Align::Centre);
+  }
+
+  Canvas& canvas_;
+  const RevisionAxis& axis_;
+  Rect row_;
+  const ShownWatcher& one_;
+  const WatchKnowledge& known_;
+  double y_;
+  double high_;
+};
 
 }  // namespace
 
-void draw_watcher_track(Canvas& canvas, const RevisionAxis& axis, const Rect& line,
-                        const ShownWatcher& one, std::int64_t compacted) {
-  if (axis.columns().empty()) return;
-  Picture& picture = canvas.picture();
-  const std::string id = watch::to_text(one.line.watcher_key);
-  const double y = line.centre().y();
-  const std::int64_t needed = one.events.first_needed();
-  const bool is_current = one.section == 0 && one.events.owed_count() == 0U;
-  const bool is_lost = one.section != 0 && needed < compacted;
-  const double from = is_current ? axis.now() : axis.x_of(needed);
-  const double high = std::min(line.height() - 2, canvas.px(15));
-  picture.line({axis.left(), y}, {axis.now(), y}, Color::Line, 1);
-  picture.add({.kind = Shape::Kind::Round,
-               .at = Rect(from, y - high / 2, axis.now() - from, high),
-               .fill = is_lost ? Color::RemovedTint : Color::SelectedTint,
-               .radius = canvas.px(4),
-               .alpha = 0.85});
-  if (one.line.relevance != WatcherRelevance::Removed)
-    draw_bookmark(canvas, {from + canvas.px(2), y}, is_lost ? Color::Bad : Color::Accent);
-  for (const auto& [revision, x] : axis.columns()) {
-    const std::optional<EventProgress> progress = one.events.at(revision);
-    if (!progress) continue;
-    picture.begin({.name = text("event {} of {}", revision, id), .quiet = true});
-    draw_event_dot(canvas, {x + axis.step() / 2, y}, *progress,
-                   revision < compacted ? Color::Bad : Color::Accent);
-  }
+void draw_watcher_track(Canvas& canvas, const RevisionAxis& axis, const Rect& row,
+                        const ShownWatcher& one, std::int64_t compacted, TrackLegend& legend) {
+  if (!axis.columns().empty()) TrackPainter(canvas, axis, row, one).draw(compacted, legend);
 }
 
-void draw_watch_buffers(Canvas& canvas, Rect line, const std::vector<WatchBuffer>& buffers) {
-  const auto width_of_labels = [&](bool has_amounts) {
-    double out = -canvas.px(kBufferArrow);
-    for (const WatchBuffer& one : buffers) {
-      out += canvas.text_width(buffer_label(one, has_amounts), Face::Small) +
-             canvas.px(kBufferArrow + 5);
-    }
-    return out;
-  };
-  const double count = std::max(1.0, static_cast<double>(std::ranges::count_if(
-                                         buffers, [](const auto& one) { return one.share >= 0; })));
-  const bool has_amounts =
-      width_of_labels(true) + count * canvas.px(kLeastBufferGauge) <= line.width();
-  const double gauge = std::clamp((line.width() - width_of_labels(has_amounts)) / count,
-                                  canvas.px(kLeastBufferGauge), canvas.px(kBufferGauge));
-  // The lines of the axis pass behind the words.
-  const double used = std::min(line.width(), width_of_labels(has_amounts) + count * gauge);
-  canvas.picture().box(Rect(line.left() - 2, line.top(), used + 2, line.height()), Color::Card);
-  for (const WatchBuffer& one : buffers) {
-    const std::string label = buffer_label(one, has_amounts);
-    const double wide = one.share < 0 ? 0 : gauge;
-    if (canvas.text_width(label, Face::Small) + wide + canvas.px(3) > line.width()) return;
-    // An event passes them from left to right, and they fill from the right.
-    if (&one != &buffers.front()) {
-      const Point between(line.left() - canvas.px(kBufferArrow / 2), line.centre().y());
-      canvas.picture().add({.kind = Shape::Kind::Icon,
-                            .at = Rect::around(between, canvas.px(4)),
-                            .pen = Color::Muted,
-                            .icon = Icon::Arrow});
-    }
-    const double end =
-        canvas.write(line, label, one.share >= 1 ? Color::Bad : Color::Muted, Face::Small);
-    const Rect bar(end + canvas.px(3), line.centre().y() - canvas.px(3.5), wide, canvas.px(7));
-    line = from_x(line, bar.right() + canvas.px(kBufferArrow));
-    if (one.share >= 0) draw_buffer_gauge(canvas, bar, one.share);
+void draw_track_legend(Canvas& canvas, Rect line, const TrackLegend& legend) {
+  if (legend.has_bookmark) {
+    canvas.legend_item(line, "minRev",
+                       [&](const Rect& at) { draw_bookmark(canvas, at.centre(), Color::Accent); });
   }
-}
-
-void draw_track_legend(Canvas& canvas, Rect line) {
-  const auto add_dot = [&](const char* label, EventProgress progress) {
-    canvas.legend_item(line, label, [&](const Rect& at) {
-      draw_event_dot(canvas, at.centre(), progress, Color::Accent);
-    });
-  };
-  const bool is_wide = line.width() >= canvas.px(480);
-  add_dot("received", EventProgress::Received);
-  add_dot(is_wide ? "in a buffer" : "buffered", EventProgress::UnderWay);
-  add_dot(is_wide ? "still owed" : "owed", EventProgress::Owed);
-  canvas.legend_item(line, is_wide ? "the first revision that it needs" : "minRev",
-                     [&](const Rect& at) { draw_bookmark(canvas, at.centre(), Color::Accent); });
+  // The rarest first, since the line may not hold them all.
+  for (auto one = legend.events.rbegin(); one != legend.events.rend(); ++one) {
+    canvas.legend_item(line, kEventLooks.at(static_cast<std::size_t>(*one)).label,
+                       [&](const Rect& at) {
+                         draw_event_dot(canvas, Rect::around(at.centre(), canvas.px(4.5)), *one);
+                       });
+  }
 }
 
 }  // namespace orrery::scene

@@ -72,6 +72,12 @@ std::size_t live_watcher_count(const server::VolatileState* memory) {
   return live;
 }
 
+std::uint32_t waiting_reader(const server::VolatileState* memory) {
+  if (memory == nullptr || memory->read.round.empty() || memory->read.error) return 0;
+  const server::HandlerLane* reader = memory->handlers.find(memory->read.round.front());
+  return reader == nullptr || reader->is_own() ? 0 : reader->client.no;
+}
+
 std::vector<std::uint32_t> members_with_watchers(const sim::World& world) {
   std::vector<std::uint32_t> out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {

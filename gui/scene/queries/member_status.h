@@ -23,6 +23,8 @@ bool is_learner(const sim::World& world, std::uint32_t no);
 std::size_t live_watcher_count(const server::VolatileState* memory);
 // The members that have a watcher, even one that a compaction has canceled.
 std::vector<std::uint32_t> members_with_watchers(const sim::World& world);
+// The client whose linearizable read the member is working on; 0 if there is none, or `memory` is null.
+std::uint32_t waiting_reader(const server::VolatileState* memory);
 // Describes how a member differs from most others that have applied the same entries, as in
 // "auth revision 7, not 6". It is empty if the member agrees with them.
 std::string divergence_of(const sim::World& world, std::uint32_t no);

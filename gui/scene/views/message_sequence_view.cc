@@ -174,7 +174,8 @@ class SequencePainter {
 
   void draw_columns() {
     for (const SequenceRow& row : rows_) {
-      for (const server::Address& end : {row.event.message.from, row.event.message.to}) {
+      for (const server::Address& end :
+           {row.event.message.from, row.event.message.to, row.event.at}) {
         if (end.kind == server::Address::Kind::Client && end.no != 0) clients_.insert(end.no);
       }
     }

@@ -5,7 +5,6 @@
 
 #include "base/assert.h"
 #include "gui/scene/base/evidence_marks.h"
-#include "gui/scene/changes/change_marks.h"
 #include "gui/scene/comparisons/comparison.h"
 #include "gui/scene/program/program_views.h"
 #include "gui/scene/requests/request_views.h"
@@ -36,25 +35,24 @@ Picture of_changes(const RunFacts& run, const Scene& scene) {
   return of_scene<kDraw>(run, with_changes(run, scene));
 }
 
-// Null if the last step compared nothing for this view and member.
+// Null if the last step compared nothing for this view and member, or if the headline is about another step.
 std::shared_ptr<const Comparison> comparison_for(const RunFacts& run, const Scene& scene,
                                                  ChangeView view) {
   if (scene.hides_commit || run.timeline().position() != scene.now.steps()) return nullptr;
+  if (scene.evidence.step != 0 && scene.evidence.step != scene.now.steps()) return nullptr;
   auto found = last_comparison(run.timeline());
-  const bool is_shown =
-      found && found->view == view && (view == ChangeView::Logs || found->member == scene.member);
+  const bool is_shown = found && found->is_drawn_by(view) &&
+                        (view == ChangeView::Logs || found->member == scene.member);
   return is_shown ? found : nullptr;
 }
 
-// A view that also describes them in its text form, and draws the last comparison.
+// A view that also draws the last comparison.
 template <Picture (*kDraw)(const Scene&), ChangeView kView>
 Picture of_named_changes(const RunFacts& run, const Scene& scene) {
   const std::shared_ptr<const Comparison> comparison = comparison_for(run, scene, kView);
   Scene changed = with_changes(run, scene);
   changed.comparison = comparison.get();
-  Picture picture = kDraw(changed);
-  add_change_description(picture, changed, kView);
-  return with_marks(std::move(picture), scene);
+  return with_marks(kDraw(changed), scene);
 }
 
 template <Picture (*kDraw)(RequestFacts&, const Scene&)>
@@ -120,10 +118,11 @@ constexpr std::array kPictureRows{
     of_member("revisions", "Revisions",
               "One member's MVCC history, with a row per key and a column per revision.",
               of_etcd<of_named_changes<draw_revisions, ChangeView::Revisions>>),
-    of_member("watchers", "Watcher groups",
-              "One member's synced, unsynced and victim watchers, with what each is still owed.",
-              of_etcd<of_named_changes<draw_watchers, ChangeView::Watchers>>,
-              MemberTopic::Watchers),
+    of_member(
+        "watchers", "Watcher groups",
+        "One member's synced, unsynced and victim watchers: what each client has seen, and where "
+        "the other events are.",
+        of_etcd<of_named_changes<draw_watchers, ChangeView::Watchers>>, MemberTopic::Watchers),
     of_member(
         "interval-tree", "Interval tree",
         "The interval tree that finds the range watchers for a key. Its footer steps through a "

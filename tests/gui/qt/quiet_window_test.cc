@@ -110,7 +110,7 @@ TEST_F(QuietWindow, AFilterStaysWhileInUseAndShowsAKeysWholeHistory) {
        "repeat 30 put k% w"});
   view(u"revisions"_s).change_view("filter old");
   rest();
-  for (const char* words : {"= 1", "= 2", "old = 2"})
+  for (const char* words : {"\"1\"", "\"2\"", "old = \"2\""})
     EXPECT_TRUE(draws(u"revisions"_s, words)) << words;
   EXPECT_EQ(count_items(u"revisions"_s, Ref::Kind::Revision, "Key "), 1);
 }

@@ -197,13 +197,47 @@ TEST_F(DrawnChanges, ARotationIsNamedAndItsNodesAreMarked) {
   EXPECT_TRUE(names(tree,
                     "Adding [s, u) rotates the tree left at [m, r). A red node may not have "
                     "a red child. The max at [m, r) falls from z to r."));
-  for (const char* label :
-       {"|max z \u2192 r|", "|rotated left|", "|red \u2192 black|", "|red|black|"})
+  for (const char* label : {"|max z \u2192 r|", "|Before|After a left rotation at [m, r)|",
+                            "|red below red,|and no red uncle|", "|red \u2192 black|"})
     EXPECT_TRUE(shows(tree, label));
   EXPECT_TRUE(names(tree, "; was below [m, r); was red"));
   EXPECT_NE(shapes_of(before, "node [q, z)").at(0).at, shapes_of(tree, "node [q, z)").at(0).at);
   run_.run("cancel last\nsettle");
   EXPECT_TRUE(names(draw("interval-tree"), "Removed from the tree: [s, u)"));
+}
+
+TEST_F(DrawnChanges, ARemovalShowsTheSideThatWasShort) {
+  run_.run(
+      "watch a b --via n1 --name first\nwatch c d --via n1\nwatch e f --via n1\nwatch g h --via "
+      "n1");
+  run_.run("cancel first\nsettle");
+  EXPECT_TRUE(shows(draw("interval-tree"), "|the left side is|one black node short|"));
+}
+
+TEST_F(DrawnChanges, AWriteBetweenAGetAndAWatchIsNeverSeen) {
+  run_.run("put j/0 a\nas c2: get j/ --prefix\nput j/1 b\nput other c\nas c2: put j/2 own\nsettle");
+  run_.run("as c2: watch j/ --prefix --name late --via n1");
+  for (const char* label : {"|c2's get read up to 2|", "|late began at 6|", "|never seen|",
+                            "c2 never sees revision 3, "})
+    EXPECT_TRUE(shows(draw("watchers"), label));
+  run_.run("as c2: watch j/ --prefix --rev=3 --via n1\nrun 200ms");
+  EXPECT_FALSE(shows(draw("watchers"), "never s")) << "the second watch has shown it the write";
+}
+
+TEST_F(DrawnChanges, AfterACatchUpTheSyncedTreeShowsNoLookupThatItNeverMade) {
+  run_.run("watch k --prefix --via n1 --name w1 --slow --small-buffers\nrepeat 14 put k %");
+  run_.run("resume w1\nuntil w1.events == 14 within 5s");
+  Scene scene = run_.scene(kDebuggerPanel);
+  scene.evidence.items = {{.kind = narration::NamedItem::Kind::Revision, .number = 15}};
+  EXPECT_FALSE(picture_row("interval-tree").draw(run_, scene).subtitle.contains("lookup"));
+}
+
+TEST_F(DrawnChanges, TheLogsSayThatALearnersCopyDoesNotCount) {
+  run_.run(kAddLearner);
+  run_.run("run 1s\nhold n3->n1\nhold n3->n2\nput a 1 --via n3 &");
+  for (int i = 0; i < 200 && !names(run_.draw("raft-logs"), "n4 is a learner"); ++i)
+    run_.run("step");
+  EXPECT_TRUE(shows(run_.draw("raft-logs"), "|a learner's copy does not count|"));
 }
 
 TEST_F(DrawnChanges, EachOfFiveRangesHasABarAndSkippedNodesAreDashedEvenIfNew) {

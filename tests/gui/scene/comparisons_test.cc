@@ -80,7 +80,27 @@ class ComparisonCheck {
   void operator()(const ReadConfirmations& one) const {
     EXPECT_EQ(one.voters, step_.after.member_count());
     EXPECT_EQ(on_.held, one.count * 2 > one.voters || on_.is_rule_off);
+    EXPECT_GT(one.read_index, Index(0));
+    EXPECT_LE(one.read_index, step_.was->raft.log().committed());
     draws(text("{} of {} confirm", one.count, one.voters));
+  }
+
+  void operator()(const SnapshotNeed& one) const {
+    EXPECT_LT(one.needed, one.first);
+    EXPECT_EQ(one.first, step_.after.member(one.leader).running().raft.log().first_index());
+    EXPECT_EQ(one.snapshot, on_.member == one.follower
+                                ? step_.is->raft.log().last_index()
+                                : step_.is->raft.progress()
+                                      ->find(step_.after.member(one.follower).id())
+                                      ->pending_snapshot);
+    draws(text("n{} needs {}", one.follower, one.needed.value()));
+  }
+
+  void operator()(const CatchUpScan& one) const {
+    EXPECT_LE(one.first, watcher().min_revision);
+    EXPECT_LE(one.last, step_.is->store.current_revision());
+    EXPECT_EQ(one.watchers, step_.was->sync.round.chosen.size());
+    draws_watcher(one.first);
   }
 
   void operator()(const ReadIndexWait& one) const {
@@ -238,7 +258,9 @@ void play_comparing_run(ShownRun& run, std::uint64_t seed) {
   std::mt19937_64 random(seed);
   const std::uint32_t members = seed % 4 == 0 ? 5 : 3;
   const std::string bug = seed % 3 == 1 ? text(" --bug {}", kBugs.at(random() % kBugs.size())) : "";
-  run.run(text("cluster {} --seed {}{}", members, seed, bug));
+  const char* const snapshots =
+      seed % 5 == 0 ? " --snapshot-count=5 --snapshot-catchup-entries=2" : "";
+  run.run(text("cluster {} --seed {}{}{}", members, seed, bug, snapshots));
   if (seed % 2 == 0) run.run("campaign n1 --alone\ncampaign n2 --alone");  // they split the vote
   run.run("until leader != none within 10s\nsettle");
   run.run("watch k --prefix --name slow --slow --small-buffers --via n1 --client c9");

@@ -164,7 +164,7 @@ TEST_F(DebuggerHistory, TheLogsNameEveryMemberThatAppliedAnEntry) {
   run("put a 1\nsettle");
   const std::string written =
       text_in(draw_raft_logs({.now = world(), .before = before, .viewport_size = {900, 400}}));
-  EXPECT_TRUE(script::has(written, "|just applied on n1, n2, n3; ")) << written;
+  EXPECT_TRUE(script::has(written, "It was just applied on n1, n2, n3.|")) << written;
 }
 
 TEST_F(DebuggerHistory, ACrashOrARestartHighlightsNoLogEntry) {
@@ -199,14 +199,14 @@ TEST_F(DebuggerHistory, TheLogsMarkAFollowerWhoseAppendEntriesAreBlocked) {
 TEST_F(DebuggerHistory, ANarrowLogFooterKeepsTheDiskCount) {
   run("put /registry/pods/kube-system/coredns-5d78c9869d Running\nsettle");
   const std::string written = text_in(draw_raft_logs(scene({500, 305})));
-  EXPECT_TRUE(script::has(written, "|on 3 of 3 disks|")) << written;
+  EXPECT_TRUE(script::has(written, "on 3 of 3 disks")) << written;
 }
 
 TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
   run("repeat 6 put cat %\nput dog a-long-value\nsettle");
   const std::string written = text_in(draw_revisions(scene({900, 400})));
-  EXPECT_TRUE(script::has(written, "|= 2|")) << written;
-  EXPECT_TRUE(script::has(written, "|dog|") && script::has(written, "|= a-long-value|")) << written;
+  EXPECT_TRUE(script::has(written, "|\"2\"|")) << written;
+  EXPECT_TRUE(script::has(written, "|dog|") && script::has(written, "a-long-value")) << written;
   EXPECT_FALSE(script::has(text_in(draw_revisions(scene({500, 400}))), "|put|"));
 }
 

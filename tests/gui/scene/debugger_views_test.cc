@@ -133,7 +133,7 @@ bool has_label(const Picture& picture, std::string_view text) {
   return std::ranges::find(picture.shapes, text, &Shape::text) != picture.shapes.end();
 }
 
-TEST(Shells, ATallRevisionsViewHasALegend) {
+TEST(Shells, ARevisionsViewWithRoomForACaptionHasALegendToo) {
   TestConsole console;
   console.run("cluster 1\nsettle\nput a 1\nput a 2");
   const auto revisions = [&](Size viewport_size) {
@@ -141,9 +141,9 @@ TEST(Shells, ATallRevisionsViewHasALegend) {
         panel_scene(console.interpreter.world(), console.interpreter.world(), viewport_size));
   };
   const Size story(890, 370);
-  EXPECT_TRUE(has_label(revisions(story), "tombstone"));
+  EXPECT_TRUE(
+      has_label(revisions(story), "a generation: a key's life, from a put to its tombstone"));
   EXPECT_FALSE(has_label(revisions(story), "compacted below 0"));
-  EXPECT_FALSE(has_label(revisions({890, 250}), "tombstone"));
 
   console.run("compact 3");
 

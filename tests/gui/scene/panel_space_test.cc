@@ -30,10 +30,34 @@ TEST(PanelSpace, ThreeShortLogsFillATallPanel) {
   for (const Size size : {Size(600, 620), Size(570, 290), Size(1400, 700)}) {
     double bottom = 0;
     for (const Item& item : run.draw("raft-logs", size).items) {
-      if (item.ref.kind == Ref::Kind::Entry || script::has(item.name, " copies at index "))
+      if (item.ref.kind == Ref::Kind::Entry || item.name.starts_with("The leader "))
         bottom = std::max(bottom, item.area.bottom());
     }
     EXPECT_GT(bottom, size.height() * 0.72) << size.height();
+  }
+}
+
+TEST(PanelSpace, EachViewGrowsWithItsPanelTextIncludedAndKeepsItsScaleAtAStep) {
+  ShownRun run;
+  run.run("watch a c --via n1\nput a 1\nsettle");
+  const auto smallest_text = [](const Picture& picture) {
+    int out = 100;
+    for (const Shape& shape : picture.shapes) {
+      if (shape.kind == Shape::Kind::Text) out = std::min(out, type_of(shape.face).pixels);
+    }
+    return out;
+  };
+  for (const char* view : {"raft-logs", "revisions", "watchers", "interval-tree"}) {
+    SCOPED_TRACE(view);
+    const Size large(1100, 620);
+    const Picture picture = run.draw(view, large);
+    EXPECT_EQ(smallest_text(run.draw(view, {434, 230})), 11);
+    EXPECT_GE(smallest_text(picture), 17);
+    EXPECT_EQ(LegibilityCheck(picture, rough_measurer()).all(), Flaws());
+    Scene stepped = run.scene(large);
+    stepped.view.held = picture.framing;
+    stepped.view.held.text_percent = 120;
+    EXPECT_EQ(picture_row(view).draw(run, stepped).framing.text_percent, 120);
   }
 }
 
@@ -93,7 +117,7 @@ TEST(PanelSpace, AFigureOnAPhoneKeepsItsColumnsAndValues) {
       "watch hello --via n1\nput other 1\nput hello red\nput hello green\nput hello blue\nput "
       "hello gray\nsettle");
   const Size phone(350, 320);
-  for (const char* label : {"|2|3|4|5|6|", "red|", "green|", "blue|", "gray|"})
+  for (const char* label : {"|2|3|4|5|6|", "|\"red\"|", "green", "blue", "gray"})
     EXPECT_TRUE(shows(run.draw("revisions", phone), label));
   for (const char* label : {"|synced 1|", "|hello|", "|3|4|5|6|", "|received|"})
     EXPECT_TRUE(shows(run.draw("watchers", phone), label));

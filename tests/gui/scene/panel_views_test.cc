@@ -74,7 +74,7 @@ TEST(PanelViews, ACrashedMemberShowsAnOldKeyBehindAHundredNewerRevisions) {
 TEST(PanelViews, ARecordShowsItsValueAndSpellsOutItsVersion) {
   ShownRun run;
   run.run("put k v2\nsettle");
-  EXPECT_TRUE(shows(run.draw("revisions"), "|= v2|"));
+  EXPECT_TRUE(shows(run.draw("revisions"), "|\"v2\"|"));
   EXPECT_TRUE(names(run.draw("revisions"), "version 1"));
 }
 

@@ -272,10 +272,11 @@ TEST_F(EightRanges, TheRangeOfTheWatcherThatTheSentenceIsAboutIsUnfolded) {
 }
 
 TEST_F(EightRanges, EachHasARowWithItsBar) {
+  run_.run("run 1ms");
   Scene scene = run_.scene({630, 370});
   scene.is_at_rest = true;
   const Picture picture = picture_row("interval-tree").draw(run_, scene);
-  for (const char* range : {"/app/*", "/[b, k)", "/svc/api*", "/users/[a, c)"})
+  for (const char* range : {"/app/*", "[/b, /k)", "/svc/api*", "/users/[a, c)"})
     EXPECT_FALSE(shapes_of(picture, text("bar {}", range)).empty()) << range;
 }
 

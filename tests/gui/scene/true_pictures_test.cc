@@ -8,11 +8,12 @@
 namespace orrery::scene {
 namespace {
 
-// "rb" for a red dot and a black one, with a period for a gap.
+// "rb" for a red dot or node and a black one, with a period for a gap.
 std::string color_dots(const Picture& picture, const std::string& part) {
   std::string out;
   for (const Shape& one : shapes_of(picture, part)) {
-    if (one.kind == Shape::Kind::Ellipse) out += one.fill == Color::Black ? 'b' : 'r';
+    if (one.fill == Color::Black) out += 'b';
+    if (one.fill == Color::RemovedTint) out += 'r';
     if (one.icon == Icon::Dots) out += '.';
   }
   return out;

@@ -5,6 +5,7 @@ orrery_test(controller
           explainer_test.cc marks_test.cc headline_test.cc one_moment_test.cc program_failure_test.cc
           read_once_test.cc scenario_panels_test.cc side_by_side_test.cc
           evidence_test.cc named_items_test.cc sentence_check.cc stale_marks_test.cc step_plan_test.cc work_in_views_test.cc
+          drawn_numbers_test.cc
   USES session raft_grader)
 orrery_test(same_record SOURCES same_record_test.cc USES session STARTS_PROGRAMS)
 orrery_test(legibility SOURCES legibility_test.cc sentence_check.cc USES session)

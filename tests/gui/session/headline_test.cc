@@ -65,6 +65,18 @@ TEST_P(HeadlineAfterACommand, AnEarlierStepSaysSoAndKeepsTheUsersWords) {
               ::testing::MatchesRegex("Earlier: c1 receives OK.* is = wins.*"));
 }
 
+TEST_P(HeadlineAfterACommand, ALostLeaseComesBeforeTheEndOfThePartitionThatCostIt) {
+  on_.type(
+      "cluster 3|settle|lease grant 4|put svc/a up --lease=L1|lease keep-alive L1 --endpoints=n1");
+  EXPECT_THAT(after("partition n1 for 9s|run 12s").text, ::testing::HasSubstr("ease"));
+}
+
+TEST_P(HeadlineAfterACommand, AWriteBetweenAGetAndAWatchIsHarm) {
+  on_.type("cluster 3|settle|put j/0 a|as c2: get j/ --prefix|put j/1 b|settle");
+  EXPECT_THAT(after("as c2: watch j/ --prefix").text,
+              ::testing::StartsWith("c2 never sees revision 3"));
+}
+
 INSTANTIATE_TEST_SUITE_P(ByEventAndByPhase, HeadlineAfterACommand,
                          ::testing::Values(scene::StepGranularity::Student,
                                            scene::StepGranularity::Engineer));

@@ -190,7 +190,8 @@ class SteadyViews : public ::testing::Test {
   void check_nodes(const Picture& before, const Picture& now) {
     const auto was = node_places(before);
     const auto is = node_places(now);
-    if (was == is || was.empty() || is.empty()) return;
+    // The tree makes room for its shape before a rotation.
+    if (was == is || was.empty() || is.empty() || scene::names(now, "Before the rotation")) return;
     ++scrolls_;
     EXPECT_TRUE(
         std::ranges::any_of(now.items,
@@ -269,7 +270,7 @@ TEST_F(SteadyViews, ACompactionKeepsItsValuesColumnsAndCountsAcrossACrash) {
   const auto expect = [&](std::initializer_list<const char*> all) {
     for (const char* words : all) EXPECT_TRUE(scene::names(picture("revisions"), words));
     EXPECT_EQ(column_places(picture("revisions")), columns);
-    EXPECT_TRUE(scene::shows(picture("revisions"), "v10|"));
+    EXPECT_TRUE(scene::shows(picture("revisions"), "|\"v10\"|"));
   };
   step_until("n1 deletes 3 records");
   expect({"batch 1: 3 deleted, not yet on disk", "3 gone, 2 kept, 7 pending"});
@@ -280,7 +281,7 @@ TEST_F(SteadyViews, ACompactionKeepsItsValuesColumnsAndCountsAcrossACrash) {
       {"batch 1: 3 deleted, on disk", "A crash interrupted", "3 gone, 9 records up to it remain"});
   command("restart n1");
   expect({"batch 1: 3 deleted, on disk", "A crash interrupted", "batch 2: next", "3 gone"});
-  step_until("n1 commits a batch of its compaction: 3 more records");
+  step_until("n1 commits a batch of its compaction: 3 records deleted since it resumed");
   expect({"batch 2: 3 deleted, on disk", "6 gone, 2 kept, 4 pending"});
   for (int i = 0; i < 40 && !scene::names(picture("revisions"), "Compacted at"); ++i) step();
   step(3);

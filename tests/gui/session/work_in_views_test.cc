@@ -92,13 +92,13 @@ TEST_F(WorkInViews, WithoutTheRuleTheHeadlineSaysThatOneCopyWasCommittedAllTheSa
 
 TEST_F(WorkInViews, ASlowReaderFillsItsBuffersAndThenMissesACompaction) {
   on_.type("watch k --name w1 --slow --small-buffers --via n1|repeat 3 put k %");
-  EXPECT_TRUE(scene::shows(picture("watchers"), "|channel 0/4|"));
+  EXPECT_TRUE(scene::shows(picture("watchers"), "|channel|0 of 4 slots|"));
   on_.type("repeat 9 put k % &");
   step_to(Size::InWatchers,
           "w1's channel has 4 of its 4 slots in use. So the response does not fit.");
   EXPECT_THAT(headline().text, ::testing::HasSubstr("watcher w1 moves from synced to victims"));
-  EXPECT_TRUE(scene::shows(picture("watchers"), "|channel 4/4, full|"));
-  EXPECT_TRUE(scene::shows(picture("watchers"), "|client not reading|"));
+  EXPECT_TRUE(scene::shows(picture("watchers"), "|channel|4 of 4 slots|"));
+  EXPECT_TRUE(scene::shows(picture("watchers"), "|does not read|"));
   on_.type("run 10ms|repeat 3 put k late%|compact 16|resume w1");
   step_to(Size::InWatchers, "but the history begins at 16. So it is canceled.");
   EXPECT_TRUE(scene::shows(picture("watchers"), "|compacted below 16|"));

@@ -76,7 +76,8 @@ bool commits_batch(const StepScene& s, SentenceValues& v) {
   if (!s.on_lane(LaneKind::Compact)) return false;
   // A job that follows an interrupted one does not count what that one deleted.
   const mvcc::CompactionJob& job = s.was->compact.jobs.front().job;
-  v.set("count", count_text(job.rows_deleted, job.stores_hash ? "record" : "more record"));
+  v.set("count", text("{} deleted {}", count_text(job.rows_deleted, "record"),
+                      job.stores_hash ? "so far" : "since it resumed"));
   return true;
 }
 
@@ -217,7 +218,7 @@ constexpr auto kOtherWorkRows = std::to_array<SentenceTemplate>({
      "A backend commit takes effect atomically when its meta page reaches the disk.",
      "The same commit marks the compaction finished, so a restart does not repeat it."},
     {"commit: sync-meta", kStorage, kSafe, commits_batch,
-     "{n} commits a batch of its compaction: {count} deleted so far.",
+     "{n} commits a batch of its compaction: {count}.",
      "A backend commit takes effect atomically when its meta page reaches the disk.",
      "Each batch survives a crash, and the compaction then resumes after the restart."},
     {"commit: sync-meta", kStorage, kSafe, kAlways,

@@ -263,6 +263,10 @@ void play_comparing_run(ShownRun& run, std::uint64_t seed) {
   run.run(text("cluster {} --seed {}{}{}", members, seed, bug, snapshots));
   if (seed % 2 == 0) run.run("campaign n1 --alone\ncampaign n2 --alone");  // they split the vote
   run.run("until leader != none within 10s\nsettle");
+  if (seed % 5 == 0) {
+    for (const char* line : {"crash n2", "run 3s", "repeat 14 put s% v", "restart n2", "run 300ms"})
+      run.attempt(line);
+  }
   run.run("watch k --prefix --name slow --slow --small-buffers --via n1 --client c9");
   if (seed % 3 == 2) run.run(text("rule {} off", kRules.at(random() % kRules.size())));
   for (int i = 0; i < 40; ++i) {

@@ -273,7 +273,7 @@ TEST_F(EightRanges, TheRangeOfTheWatcherThatTheSentenceIsAboutIsUnfolded) {
 
 TEST_F(EightRanges, EachHasARowWithItsBar) {
   run_.run("run 1ms");
-  Scene scene = run_.scene({630, 370});
+  Scene scene = run_.scene({630, 410});
   scene.is_at_rest = true;
   const Picture picture = picture_row("interval-tree").draw(run_, scene);
   for (const char* range : {"/app/*", "[/b, /k)", "/svc/api*", "/users/[a, c)"})

@@ -116,7 +116,10 @@ class TreePainter {
     };
     const Size tight = size_with(kNarrowTreeBox, kTallTreeBox + kWholeTreeGap);
     const Size plain = size_with(kNaturalTreeBox, kNaturalTreeLevel);
-    if (!inset_) return {{{plain.width(), plain.height() + rows_height()}, plain, tight}, tight};
+    const auto with_rows = [&](Size tree) {
+      return Size(tree.width(), tree.height() + rows_height());
+    };
+    if (!inset_) return {{with_rows(plain), with_rows(tight), plain, tight}, tight};
     const Size inset = inset_->natural_size(canvas_);
     const Size both(tight.width() + inset.width(), std::max(plain.height(), rest + inset.height()));
     return {{both, plain, tight},

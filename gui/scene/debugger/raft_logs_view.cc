@@ -202,7 +202,9 @@ class LogPainter {
     room.need(px(3 * kTallCellWithContent));
     if (!room.take(px(kBriefLabel - kNameLabel))) return px(kNameLabel);
     room.need(px(2 * kTallCellWithContent));
-    return px(room.take(px(kFullLabel - kBriefLabel)) ? kFullLabel : kBriefLabel);
+    // A panel that is too low for a caption stays quiet beside its neighbors.
+    return px(footer_.has_band() && room.take(px(kFullLabel - kBriefLabel)) ? kFullLabel
+                                                                            : kBriefLabel);
   }
 
   double least_width_for_content() const {

@@ -673,13 +673,12 @@ class RevisionPainter {
     const auto brief = [&](const std::string& words) {
       return elide_middle(words, {canvas_.measurer(), Face::Label, canvas_.width() * 0.28});
     };
-    return {key + " = " + value_label(kv.value),
-            text("create_revision {}   mod_revision {}   version {}", kv.create_revision,
-                 kv.mod_revision, kv.version),
-            text("Revision {} puts {} = \"{}\". That is version {} of the key, which revision {} "
-                 "created.",
-                 kv.mod_revision, brief(key), kv.value.empty() ? "" : brief(value_label(kv.value)),
-                 kv.version, kv.create_revision)};
+    return {
+        key + " = " + value_label(kv.value),
+        text("create_revision {}   mod_revision {}   version {}", kv.create_revision,
+             kv.mod_revision, kv.version),
+        text("{} = \"{}\" at revision {}, version {}.", brief(key),
+             kv.value.empty() ? "" : brief(value_label(kv.value)), kv.mod_revision, kv.version)};
   }
 
   // Empty if all keys are shown.

@@ -425,7 +425,9 @@ class WatcherPainter {
       canvas_.link(line, label,
                    {.name = text("{}: {}", look.name, label), .view_action = item.view_action});
     }
-    canvas_.write(line, canvas_.fitting({look.gloss, ""}, line.width() - 1, Face::Small),
+    const bool explains = list_.totals[section] > 0 || footer_.has_band();
+    canvas_.write(line,
+                  canvas_.fitting({explains ? look.gloss : "", ""}, line.width() - 1, Face::Small),
                   Color::Muted, Face::Small);
     return y + px(kSectionHeader);
   }

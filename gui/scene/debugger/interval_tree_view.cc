@@ -925,6 +925,8 @@ class TreePainter {
       return comparison_caption(scene_.comparison);
     const bool shows_edit = !edit_.added.empty() || !edit_.removed.empty();
     if (!has_lookup() || nodes_.empty() || shows_edit) return change;
+    // The title names the lookup of an earlier step, which the headline is not about.
+    if (lookup_.source == TreeLookup::Source::Write) return {};
     const Comparison lookup = lookup_comparison(scene_.now, *lookup_.tree, lookup_.key);
     return comparison_caption(&lookup);
   }

@@ -49,16 +49,20 @@ TEST_F(QuietWindow, TheExampleClusterHasAtMost200WordsInItsPanels) {
   session().files().explore();
   rest();
   std::size_t words = 0;
+  std::string drawn;
   for (const auto& [name, face] : shell().dock_area()->faces()) {
     // Scenario has the user's own words.
     if (!face.widget->isVisible() || name == u"scenario"_s) continue;
     words += split_fields(text("{} {} {}", face.title.toStdString(), face.subtitle.toStdString(),
                                face.link.text.toStdString()))
                  .size();
-    for (const Shape& shape : view(name).picture().shapes) words += split_fields(shape.text).size();
+    for (const Shape& shape : view(name).picture().shapes) {
+      words += split_fields(shape.text).size();
+      drawn += shape.text.empty() ? "" : shape.text + "|";
+    }
   }
   RecordProperty("words", static_cast<int>(words));
-  EXPECT_LE(words, 200U);
+  EXPECT_LE(words, 200U) << drawn;
   EXPECT_GT(words, 80U);
 }
 

@@ -567,6 +567,7 @@ class LogPainter {
   }
 
   void draw_far_behind(const LogRow& row, const Rect& at) {
+    begin(text("n{} end", row.no));
     const auto* need = fact() == nullptr ? nullptr : fact()->as<SnapshotNeed>();
     std::string label =
         row.log.last() == 0 ? "no entries" : text("\u2190 ends at {}", row.log.last());

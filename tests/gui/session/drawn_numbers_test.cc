@@ -146,7 +146,11 @@ class NumberReader {
   // comparisons_test.cc, footer_agreement_test.cc and changes_test.cc check the captions' sentences, and
   // steady_views_test.cc a compaction's batches.
   void read_text() {
-    text_ = NumberedText(shape_->text);
+    // A wrapped note may have its number on a line of its own.
+    const bool goes_on =
+        part_.starts_with("notes of ") && NumberedText(shape_->text).pattern == "#";
+    text_ = NumberedText(goes_on ? last_line_ + " " + shape_->text : shape_->text);
+    last_line_ = shape_->text;
     in_part_ = NumberedText(part_, false);
     if (picture_.is_empty() || part_ == "caption" || part_ == "empty state" ||
         part_.starts_with("batch ") || part_.starts_with("ghost in ") || part_.ends_with(" change"))
@@ -282,6 +286,9 @@ class NumberReader {
 
   // After a command, the view draws the read that the command made, which is no longer a comparison.
   void states_comparison_or_change() {
+    if (const auto keys = take("# key"))
+      expect(scene::item_named(picture_, text("finds {} key", *keys)) != nullptr,
+             "the read found another number");
     if (!stated_.empty()) return states_comparison();
     const scene::Item* caption = scene::item_named(picture_, " at revision ");
     if (caption != nullptr) clear();
@@ -473,7 +480,8 @@ class NumberReader {
   void read_max() {
     const watch::WatchStore& watches = memory_->watches;
     const bool is_unsynced = picture_.subtitle.starts_with("unsynced");
-    const std::string drawn(scene::until(shape_->text.substr(4), " "));
+    const std::string drawn(
+        scene::until(scene::behind_last(shape_->text.substr(4), "\u2192 "), " "));
     for (const char* sign : {"\u2026", "\u2264", "\u2192", ">", "changed"}) {
       if (drawn.contains(sign)) return;
     }
@@ -495,6 +503,7 @@ class NumberReader {
   DrawnNumbers stated_;
   const Shape* shape_ = nullptr;
   std::string part_;
+  std::string last_line_;
   NumberedText in_part_{""};
   NumberedText text_{""};
 };

@@ -5,7 +5,7 @@ set(folders
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   sim/model sim/client sim/external_node sim sim/linearizability sim/invariants
   debugger/narration debugger/trace debugger/trace/result debugger/flow
-  debugger/why/steps debugger/why/question debugger/replay debugger/why
+  debugger/why/question debugger/replay debugger/why
   debugger/code_outline debugger/plain_code debugger
   debugger/script/rule_catalog debugger/script/language debugger/script/etcdctl debugger/script
   debugger/script/scenario
@@ -37,7 +37,7 @@ endforeach()
 # The server stays apart, because users edit the member, and a first edit recompiles the rest of its unit.
 orrery_merge(proto raft disk wal backend mvcc datadir lease auth v2watch compat INTO watch)
 orrery_merge(model client external_node sim linearizability INTO invariants)
-orrery_merge(narration trace result flow step_why question replay INTO why)
+orrery_merge(narration trace result flow question replay INTO why)
 orrery_merge(debugger rule_catalog plain_code code_outline language etcdctl INTO console)
 orrery_merge(scenario outcomes INTO fuzz)
 orrery_merge(diagnose robustness exporter anonymize node_runner importer bug_catalog file_session course raft_grader INTO function_grader)

@@ -13,7 +13,7 @@
 #include "script/scenario/line_replays.h"
 #include "session/why_report.h"
 #include "sim/invariants/run_invariants.h"
-#include "why/link_evidence.h"
+#include "why/fact_evidence.h"
 
 namespace orrery::gui {
 namespace {
@@ -146,6 +146,7 @@ std::shared_ptr<explain::ScenarioReplays> Explainer::replays() const {
 void Explainer::ask(Result<explain::WhyQuestion> question, scene::TypedQuestion typed) {
   is_stale_ = false;
   is_held_ = !typed.text.empty();
+  opened_from_.clear();
   saved_.reset();
   question_position_ = host_.stand();
   question_length_ = host_.branch().length();
@@ -230,6 +231,8 @@ void Explainer::advance() {
 void Explainer::offer_questions() {
   model_.other_questions.clear();
   if (!is_open_ || is_stale_) return;
+  if (!opened_from_.empty())
+    model_.other_questions.push_back({"Back to the previous answer", "why back"});
   if (!model_.typed.readings.absent_error.empty() ||
       host_.scenario_panels().answers(model_.typed.text))
     model_.other_questions.push_back({kFindOutcomeLabel, "why outcome"});
@@ -315,26 +318,39 @@ const explain::WhyLink* Explainer::headline_link() const {
 
 narration::Evidence Explainer::evidence_of(const explain::WhyLink& link) const {
   const bool is_harm = harm_ && &link == &harm_->answer.links.back();
-  return explain::evidence_of_link(host_.timeline(), is_harm ? harm_->answer : model_.answer, link);
+  return explain::evidence_of_fact(host_.timeline(), is_harm ? harm_->answer : model_.answer, link);
 }
 
 bool Explainer::explains_violation() const {
   return is_open_ && holds_alternative<explain::ViolationTopic>(model_.answer.question.topic);
 }
 
-std::string Explainer::report() {
-  if (!is_open_ || !model_.problem.empty() || host_.is_busy()) return {};
+Result<course::SharedRun> Explainer::share(course::SharedData data) {
+  if (host_.is_busy()) return LongWork::refusal();
   course::FileSession asked = host_.session();
   // A script is played like a lab, but has no answer to give away.
   if (host_.lab().number == 0 && !host_.lab().keeps_secret()) asked.interpreter().leave_lab();
   (void)asked.interpreter().go_to(question_position_.position);
   const course::SharedTexts texts{
+      .title = host_.switcher().current_run().name,
       .question = explain::to_text(model_.answer.question.topic, asked.interpreter().world())};
-  Result<std::string> report;
-  host_.work("Writing the report.", [&](const ProgressCallback& progress) {
-    report = course::SharedRun::of(asked, {.texts = texts, .progress = progress})
-                 .and_then([&](const auto& run) { return course::why_report(run, progress); });
+  Result<course::SharedRun> out = fail(Errc::Budget);
+  host_.work("Copying the run.", [&](const ProgressCallback& progress) {
+    out = course::SharedRun::of(asked, {data, texts, progress});
   });
+  return out;
+}
+
+std::string Explainer::report() {
+  if (!is_open_ || !model_.problem.empty() || host_.is_busy()) return {};
+  const Result<std::string> report =
+      share(course::SharedData::Simulated).and_then([&](const course::SharedRun& run) {
+        Result<std::string> written;
+        host_.work("Writing the report.", [&](const ProgressCallback& progress) {
+          written = course::why_report(run, progress);
+        });
+        return written;
+      });
   if (!report) host_.transcript().say(LineKind::Error, report.error().detail);
   model_.is_copied = report.has_value();
   changed();

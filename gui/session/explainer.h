@@ -16,6 +16,7 @@
 //   why outcome      turn to Find an outcome         why details        show or hide the details
 //   why story N      the story of another cause      why other N        row N in the other run, side by side
 //   why marks        keep the listed events as marks
+//   why open N       what led to link N              why back           the answer that it was opened from
 // The front end handles `why copy` itself, with report().
 //   also in: explainer_actions.cc, explainer_words.cc, saved_view.cc
 #pragma once
@@ -32,6 +33,7 @@
 #include "gui/scene/why/why_model.h"
 #include "gui/session/status_text.h"
 #include "script/runs/saved_run.h"
+#include "session/shared_run.h"
 #include "why/why_job.h"
 
 namespace orrery::gui {
@@ -68,6 +70,8 @@ class Explainer {
   void stop_featuring();
   // The answer in Markdown, with a script that reproduces the run.
   std::string report();
+  // The run as of the question, and that question. requires: there is an answer
+  Result<course::SharedRun> share(course::SharedData data);
   // Finds the step at which a client first saw the harm of the branch's first violation. The headline reports the
   // harm there, and Why? asks about it.
   std::optional<std::size_t> find_harm();
@@ -115,6 +119,11 @@ class Explainer {
     std::string beside;  // the view, and the other run's switch_command()
   };
 
+  struct OpenedFrom {
+    explain::WhyQuestion question;
+    CursorPosition at;
+  };
+
   struct Harm {
     CursorPosition at;
     std::size_t length = 0;  // of the branch
@@ -139,6 +148,8 @@ class Explainer {
   std::string show_link(std::size_t index);
   void feature_link(const explain::WhyLink& link);
   std::string play_next_link();
+  void open_link(std::size_t index);
+  std::string go_back();
   void choose_question_by(std::string_view verb, std::string_view argument);
   std::string what_if(std::size_t step);
   std::string show_other_run(std::size_t row);
@@ -175,6 +186,7 @@ class Explainer {
   bool prefers_headline_ = false;  // to the selection, until that changes
   std::optional<Harm> harm_;
   std::optional<SavedChoice> saved_;
+  std::vector<OpenedFrom> opened_from_;  // the answers whose facts the user has opened
 
   std::optional<std::size_t> link_;  // the last one that the user chose
   bool is_link_newer_ = false;       // than the selection

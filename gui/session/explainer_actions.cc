@@ -98,6 +98,7 @@ std::string Explainer::apply(std::string_view action) {
   if (verb == "other") return show_other_run(leading_number<std::size_t>(argument) - 1);
   if (verb == "switch") return switch_to(other_.get(), host_, question_position_.position);
   if (verb == "failure") return open_failure();
+  if (verb == "back") return go_back();
   if (verb == "remedy") return show_remedy(leading_number<std::size_t>(argument) - 1);
   choose_question_by(verb, trimmed(action.substr(action.find(verb) + verb.size())));
   choose_links(verb, argument);
@@ -111,6 +112,7 @@ std::string Explainer::apply(std::string_view action) {
 void Explainer::choose_question_by(std::string_view verb, std::string_view argument) {
   if (verb == "ask") open();
   if (verb == "outcome") host_.scenario_panels().apply(kFindOutcomeAction);
+  if (verb == "open") open_link(leading_number<std::size_t>(argument) - 1);
   if (verb == "draft") filter_questions(argument);
   if (verb == "offered") ask_offered(leading_number<std::size_t>(argument) - 1);
   if (verb == "words") ask_in_words(argument);
@@ -190,6 +192,28 @@ std::string Explainer::show_link(std::size_t index) {
   const std::string command = link.step == host_.position() ? "" : text("jump {}", link.step);
   changed();
   return command;
+}
+
+void Explainer::open_link(std::size_t index) {
+  if (index >= model_.answer.links.size() || is_stale_) return;
+  std::vector<OpenedFrom> earlier = std::move(opened_from_);
+  earlier.push_back({model_.answer.question, question_position_});
+  ask(explain::question_about(host_.timeline(),
+                              explain::StepTopic{model_.answer.links[index].step}));
+  opened_from_ = std::move(earlier);
+  is_held_ = true;
+}
+
+std::string Explainer::go_back() {
+  if (opened_from_.empty() || is_stale_) return {};
+  std::vector<OpenedFrom> earlier = std::move(opened_from_);
+  ask(std::move(earlier.back().question));
+  question_position_ = earlier.back().at;
+  earlier.pop_back();
+  opened_from_ = std::move(earlier);
+  is_held_ = true;
+  changed();
+  return text("jump {}", question_position_.position);
 }
 
 // From the faulty line on, the link's view is shown beside the same run with the fix.

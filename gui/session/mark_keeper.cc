@@ -123,8 +123,10 @@ void MarkKeeper::keep_answer() {
   const explain::WhyAnswer& answer = why.model().answer;
   script::MarkSet& marks = host_.session().interpreter().marks();
   sim::Timeline there = host_.timeline();
+  std::size_t kept = 0;
   for (const explain::WhyLink& link : answer.links) {
-    if (!there.jump(link.step)) continue;
+    if (!why.model().is_of_this_run(link) || !there.jump(link.step)) continue;
+    ++kept;
     CursorNarration headline =
         narration_of_step(there, host_.branch_summary(), link.step, narration::Rank::Quiet);
     const std::string title = scene::with_quotes(link.sentence);
@@ -153,7 +155,7 @@ void MarkKeeper::keep_answer() {
     if (std::ranges::none_of(marks.all(), is_same)) marks.put(mark);
   }
   host_.transcript().note(text("The answer is kept as {}. The Lecture layout presents them.",
-                               scene::counted(answer.links.size(), "mark")));
+                               scene::counted(kept, "mark")));
   host_.scenario_panels().follow_run();
   host_.switcher().announce_runs();
 }

@@ -5,11 +5,12 @@
 #include "gui/scene/comparisons/comparison_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "narration/change_log.h"
+#include "narration/plain_names.h"
+#include "narration/sentence_template.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
-#include "why/short_answer.h"
 
 namespace orrery::gui {
 namespace {
@@ -63,12 +64,21 @@ std::string further_effect(const sim::World& before, const sim::Action& action,
   return {};
 }
 
+// A row's pattern can go on with a second sentence about the state that the step left.
+std::string main_event_text(const narration::StepScene& step) {
+  const narration::MatchedSentence main = narration::spoken_of(step).front();
+  const std::size_t end = main.row->text.find(". ");
+  return narration::with_plain_names(
+      main.values.fill(main.row->text.substr(0, end == std::string_view::npos ? end : end + 1)),
+      step.after);
+}
+
 narration::StepNarration narrate_headline(const sim::World& before, const sim::Action& action,
                                           const sim::World& after, bool is_past) {
   narration::StepNarration telling = narration::narrate(before, action, after);
   // Further sentences and glosses often describe the state at their step, which may have changed since.
   if (std::string& main = telling.sentence.text; is_past && !main.empty())
-    main = text("Earlier: {}", explain::first_sentence_of(main));
+    main = text("Earlier: {}", main_event_text(narration::StepScene(before, action, after)));
   if (is_past || !keeps_the_rules(before) || !keeps_the_rules(after)) {
     telling.sentence.why.clear();
     for (narration::Sentence& one : telling.more) one.why.clear();

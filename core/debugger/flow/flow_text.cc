@@ -6,6 +6,7 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "narration/key_and_entry_format.h"
+#include "narration/worded_fact.h"
 #include "sim/world_lookups.h"
 #include "trace/blocker.h"
 #include "trace/request_text.h"
@@ -77,14 +78,6 @@ Goroutine taker_of(const WorkItem& item) {
   const LaneKind kind =
       item.queue == Queue::InHand ? static_cast<LaneKind>(item.group) : words_of(item).taker;
   return lane_goroutine(item.at.no, {kind, kind == LaneKind::Handler ? item.first : 0});
-}
-
-std::string as_sentence(std::string clause) {
-  // The names of members and clients keep their small letter.
-  const bool is_word = clause.size() > 1 && clause[0] >= 'a' && clause[0] <= 'z' &&
-                       (clause[1] < '0' || clause[1] > '9');
-  if (is_word) clause[0] = static_cast<char>(clause[0] - 'a' + 'A');
-  return clause;
 }
 
 std::string reason_text(const Loss& loss) {
@@ -183,7 +176,7 @@ std::string span_text(Nanos from, Nanos to) {
 }
 
 std::string loss_sentence(const Loss& loss) {
-  return as_sentence(text("{} {}.", to_text(loss.item), reason_text(loss)));
+  return narration::as_sentence(text("{} {}.", to_text(loss.item), reason_text(loss)));
 }
 
 std::string wait_sentence(const sim::World& world, const WorkItem& item) {
@@ -192,7 +185,7 @@ std::string wait_sentence(const sim::World& world, const WorkItem& item) {
     trace::Obstacle obstacle = trace::link_obstacle(world, item.at, item.to);
     if (obstacle.empty() && memory_at(world, item.to) != nullptr)
       obstacle = trace::process_obstacle(world, item.to.no);
-    return as_sentence(
+    return narration::as_sentence(
         trace::with_obstacle(text("{} is on its way to {}", to_text(item), to_text(taker)),
                              std::move(obstacle))
             .text);

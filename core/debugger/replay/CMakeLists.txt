@@ -4,4 +4,4 @@ orrery_library(replay
     margin_line.cc margin_search.cc margin_text.cc
     open_reads.cc recovery.cc remedy_requests.cc remedy_table.cc replay_source.cc result_check.cc scenario_edit.cc
     side_effects.cc symptoms.cc trials.cc trigger_search.cc
-  USES base proto raft external_node mvcc compat server client sim invariants narration trace result step_why question)
+  USES base proto raft external_node mvcc compat server client sim invariants narration trace result question)

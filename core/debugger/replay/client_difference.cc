@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "narration/key_and_entry_format.h"
 #include "narration/list_format.h"
+#include "narration/plain_names.h"
 #include "replay/intervention.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/quiescence_check.h"
@@ -81,6 +82,26 @@ std::string missed_keys_text(const client::Call& here, const client::Call& there
   return keys.empty() ? "" : ", but misses " + narration::format_list(keys);
 }
 
+std::vector<std::string> differing_keys(const client::Call& here, const client::Call& there) {
+  constexpr std::size_t kMaxKeys = 8;
+  const auto values_of = [](const client::Call& call) {
+    std::set<std::pair<std::string, std::string>> out;
+    if (const auto* read =
+            call.answer ? get_if<rpc::RangeResponse>(&call.answer->response) : nullptr) {
+      for (const mvccpb::KeyValue& kv : read->kvs) out.emplace(kv.key.view(), kv.value.view());
+    }
+    return out;
+  };
+  std::vector<std::pair<std::string, std::string>> differing;
+  std::ranges::set_symmetric_difference(values_of(here), values_of(there),
+                                        std::back_inserter(differing));
+  std::vector<std::string> out;
+  for (const auto& [key, value] : differing) {
+    if (out.size() < kMaxKeys && !std::ranges::contains(out, key)) out.push_back(key);
+  }
+  return out;
+}
+
 std::string_view complaint_about(const client::Call& call) {
   if (!call.answer) return "get no response";
   if (call.answer->error) return "fail";
@@ -88,16 +109,20 @@ std::string_view complaint_about(const client::Call& call) {
 }
 
 std::optional<RankedDifference> ranked_difference(const client::Call& here,
-                                                  const client::Call& there) {
+                                                  const client::Call& there,
+                                                  const sim::World* names) {
   const auto worded = [&](Clarity clarity, const std::string& own, const std::string& other) {
-    const std::string name = text("`{}`", short_line(here.line));
+    const std::string line = short_line(here.line);
+    const std::string name =
+        text("`{}`", names == nullptr ? line : narration::with_plain_names(line, *names));
     const std::string_view complaint = complaint_about(here);
     return RankedDifference{.clarity = clarity,
                             .when = here.returned.value_or(here.deadline),
                             .what = {.here = name + " " + own,
                                      .there = name + " " + other,
                                      .question = text("Why did {} {}?", name, complaint),
-                                     .member = here.via}};
+                                     .member = here.via,
+                                     .keys = differing_keys(here, there)}};
   };
   if (const std::string own = result_text(here), other = result_text(there); own != other) {
     return worded(here.answer && there.answer ? Clarity::Result : Clarity::Unanswered,
@@ -109,8 +134,8 @@ std::optional<RankedDifference> ranked_difference(const client::Call& here,
   return worded(Clarity::Revision, own, other);
 }
 
-void add_call_differences(const client::Client& here, const client::Client& there,
-                          std::vector<RankedDifference>& out) {
+void add_call_differences(const sim::World& world, const client::Client& here,
+                          const client::Client& there, std::vector<RankedDifference>& out) {
   std::multimap<std::string, const client::Call*> twins;
   for (const auto& [number, call] : there.calls()) {
     if (call.program == 0 && call.login_for_watch == 0) twins.emplace(short_line(call.line), &call);
@@ -119,7 +144,7 @@ void add_call_differences(const client::Client& here, const client::Client& ther
     if (call.program != 0 || call.login_for_watch != 0) continue;
     const auto twin = twins.lower_bound(short_line(call.line));
     if (twin == twins.end() || twin->first != short_line(call.line)) continue;
-    if (auto found = ranked_difference(call, *twin->second)) {
+    if (auto found = ranked_difference(call, *twin->second, &world)) {
       found->what.client = here.no();
       found->what.call = number;
       out.push_back(*std::move(found));
@@ -134,6 +159,7 @@ struct WatchItem {
   std::string text = {};
   std::size_t responses = 0;  // the number of responses up to the one that has it
   std::string values = {};
+  std::string key = {};  // of an event
 };
 
 std::string values_of_event(const mvccpb::Event& event) {
@@ -153,7 +179,7 @@ std::vector<WatchItem> items_of(const client::Watch& watch) {
       out.push_back(
           {text("{} {} at revision {}", event.type == mvccpb::EventType::Delete ? "DELETE" : "PUT",
                 narration::shown_key(event.kv.key), event.kv.mod_revision),
-           count, values_of_event(event)});
+           count, values_of_event(event), std::string(event.kv.key.view())});
     }
     if (response.compact_revision != 0) {
       out.push_back({"the error that its revision is compacted", count});
@@ -223,7 +249,8 @@ std::optional<ClientDifference> compare_keys(const server::Member& here,
     return text("a read of {} on n{} would return {}", narration::shown_key(key), here.no(),
                 found == values.end() ? "nothing" : narration::shown(found->second));
   };
-  return ClientDifference{.here = says(own), .there = says(other), .member = here.no()};
+  return ClientDifference{
+      .here = says(own), .there = says(other), .member = here.no(), .keys = {key}};
 }
 
 std::string leader_clause(const sim::World& world) {
@@ -272,7 +299,7 @@ std::string result_text(const client::Watch& watch) {
 }
 
 std::optional<ClientDifference> compare_calls(const client::Call& here, const client::Call& there) {
-  auto found = ranked_difference(here, there);
+  auto found = ranked_difference(here, there, nullptr);
   return found ? std::optional(std::move(found->what)) : std::nullopt;
 }
 
@@ -293,6 +320,7 @@ std::optional<ClientDifference> compare_watches(const client::Watch& here,
   };
   ClientDifference out{.member = here.via,
                        .responses = a == own.end() ? here.responses.size() : a->responses};
+  if (const std::string& key = (b == other.end() ? a : b)->key; !key.empty()) out.keys = {key};
   if (has_same_items) {
     out.here = says("receives", text("{} with {}", a->text, a->values));
     out.there = says("receives", text("{} with {}", b->text, b->values));
@@ -338,7 +366,7 @@ std::optional<ClientDifference> first_client_difference(const sim::World& here,
   for (const auto& [no, caller] : here.clients()) {
     const client::Client* twin = sim::find_client(there, no);
     if (twin == nullptr) continue;
-    add_call_differences(*caller, *twin, found);
+    add_call_differences(here, *caller, *twin, found);
     add_watch_differences(*caller, *twin, here.now(), found);
   }
   if (found.empty()) return compare_clusters(here, there);

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/timeline.h"
 
@@ -22,6 +23,7 @@ struct ClientDifference {
   std::uint64_t call = 0;
   std::uint64_t watch = 0;
   std::size_t responses = 0;
+  std::vector<std::string> keys = {};  // whose values or events differ
 };
 
 // Calls are matched by their command lines, and watches by their names.

@@ -18,8 +18,6 @@
 #include "sim/fault_repairs.h"
 #include "sim/world_lookups.h"
 #include "trace/backward_search.h"
-#include "trace/blocker.h"
-#include "why/question/link.h"
 
 namespace orrery::explain {
 namespace {
@@ -27,13 +25,11 @@ namespace {
 struct FaultWording {
   std::string name;
   std::string question;
-  std::string clause;
 };
 
-FaultWording wording_by_name(std::string name, std::string clause = {}) {
+FaultWording wording_by_name(std::string name) {
   std::string question = text("What if {} had not happened?", name);
-  if (clause.empty()) clause = name;
-  return {std::move(name), std::move(question), std::move(clause)};
+  return {std::move(name), std::move(question)};
 }
 
 // "from n1 to n2"
@@ -45,75 +41,56 @@ FaultWording hold_wording(const sim::Hold& hold) {
   if (const auto* lane = get_if<sim::RunLane>(&hold.what)) {
     const std::string held =
         text("n{}'s {}", lane->member, narration::plain_lane_name(lane->lane.kind));
-    return {"the pause of " + held, text("What if {} had not been paused?", held),
-            held + " was paused"};
+    return {"the pause of " + held, text("What if {} had not been paused?", held)};
   }
   const auto& channel = get<sim::ChannelId>(hold.what);
   std::string_view carried = "messages";
   if (channel.channel == server::Channel::Append) carried = "log entries";
   if (channel.channel == server::Channel::Snapshot) carried = "snapshots";
   const std::string held = text("{} {}", carried, link_text(channel.from, channel.to));
-  return {"the delay of " + held, text("What if {} had not been delayed?", held),
-          held + " were delayed"};
+  return {"the delay of " + held, text("What if {} had not been delayed?", held)};
 }
 
 FaultWording message_wording(std::string_view done, const sim::MessageId& id) {
   const std::string link = link_text(id.from, id.to);
-  return {text("the {} message {}", done, link), text("What if the message had not been {}?", done),
-          text("a message {} was {}", link, done)};
+  return {text("the {} message {}", done, link),
+          text("What if the message had not been {}?", done)};
 }
 
 FaultWording member_fault_wording(const sim::MemberFault& fault) {
-  using Wording = std::pair<std::string_view, std::string_view>;  // a noun, and what follows "n1"
-  const Wording words = visit(
-      Overloaded{
-          [](const sim::LimitDisk&) { return Wording("full disk", "'s disk filled up"); },
-          [](const sim::FailDisk&) { return Wording("disk errors", "'s disk began to fail"); },
-          [](const sim::SlowDisk&) { return Wording("slow disk", "'s disk became slow"); },
-          [](const sim::FlipBit&) { return Wording("flipped bit", "'s disk was corrupted"); },
-          [](const sim::WipeDisk&) { return Wording("wiped disk", "'s disk was wiped"); },
-          [](const sim::PauseProcess&) { return Wording("pause", " was paused"); },
-          [](const sim::SetWallClock&) { return Wording("clock jump", "'s wall clock jumped"); },
-          [](const sim::SetFailpoint&) { return Wording("failpoint", " got a failpoint"); },
-          [](const sim::TruncateFile&) {
-            return Wording("truncated file", "'s file was truncated");
-          },
-          [](const sim::StopProcess&) { return Wording("shutdown", " was shut down"); }},
-      fault.what);
-  return wording_by_name(text("the {} of n{}", words.first, fault.member),
-                         text("n{}{}", fault.member, words.second));
+  const char* noun = visit(Overloaded{[](const sim::LimitDisk&) { return "full disk"; },
+                                      [](const sim::FailDisk&) { return "disk errors"; },
+                                      [](const sim::SlowDisk&) { return "slow disk"; },
+                                      [](const sim::FlipBit&) { return "flipped bit"; },
+                                      [](const sim::WipeDisk&) { return "wiped disk"; },
+                                      [](const sim::PauseProcess&) { return "pause"; },
+                                      [](const sim::SetWallClock&) { return "clock jump"; },
+                                      [](const sim::SetFailpoint&) { return "failpoint"; },
+                                      [](const sim::TruncateFile&) { return "truncated file"; },
+                                      [](const sim::StopProcess&) { return "shutdown"; }},
+                           fault.what);
+  return wording_by_name(text("the {} of n{}", noun, fault.member));
 }
 
 FaultWording crash_wording(std::uint32_t member, std::size_t count) {
-  if (count > 1) {
-    return wording_by_name(text("the crash of {} members", count),
-                           text("{} members crashed", count));
-  }
-  return {text("the crash of n{}", member), text("What if n{} hadn't crashed?", member),
-          text("n{} crashed", member)};
+  if (count > 1) return wording_by_name(text("the crash of {} members", count));
+  return {text("the crash of n{}", member), text("What if n{} hadn't crashed?", member)};
 }
 
 FaultWording cut_wording(const sim::Cut& cut, std::size_t count) {
-  const char* question = "What if the network had not been partitioned?";
-  if (count > 1) return {"the partition", question, "the network was partitioned"};
-  const std::string link = link_text(cut.from, cut.to);
-  return {"the cut link " + link, question, text("the link {} was cut", link)};
+  return {count > 1 ? "the partition" : "the cut link " + link_text(cut.from, cut.to),
+          "What if the network had not been partitioned?"};
 }
 
 FaultWording link_wording(const sim::SetLink& set, std::size_t count) {
-  if (count > 1) {
-    return wording_by_name(text("the {} degraded links", count),
-                           text("{} links were degraded", count));
-  }
-  const std::string link = link_text(set.from, set.to);
-  return wording_by_name("the degraded link " + link, text("the link {} was degraded", link));
+  return wording_by_name(count > 1 ? text("the {} degraded links", count)
+                                   : "the degraded link " + link_text(set.from, set.to));
 }
 
 FaultWording clock_wording(const sim::SetClock& clock) {
   const char* pace = clock.pace < sim::kRightPace ? "slow" : "fast";
   return {text("the {} clock of n{}", pace, clock.member),
-          text("What if n{}'s clock had run normally?", clock.member),
-          text("n{}'s clock became {}", clock.member, pace)};
+          text("What if n{}'s clock had run normally?", clock.member)};
 }
 
 // These happen once, so no value of theirs means a repair.
@@ -145,18 +122,15 @@ FaultWording fault_wording(const sim::Action& first, std::size_t count) {
                    // It is a watch or a program.
                    const std::string& name = get<client::PauseWatch>(a.command).name;
                    return FaultWording{"the pause of " + name,
-                                       text("What if {} had not been paused?", name),
-                                       text("c{} paused {}", a.client, name)};
+                                       text("What if {} had not been paused?", name)};
                  },
                  [&](const sim::SetLink& a) { return link_wording(a, count); },
                  [](const sim::MemberFault& a) { return member_fault_wording(a); },
                  [](const sim::Install& a) {
-                   return wording_by_name(text("the replaced disk of n{}", a.member),
-                                          text("n{}'s disk was replaced", a.member));
+                   return wording_by_name(text("the replaced disk of n{}", a.member));
                  },
                  [](const sim::SetSelect& a) {
-                   return wording_by_name(text("the forced select case of n{}", a.member),
-                                          text("a select case was forced on n{}", a.member));
+                   return wording_by_name(text("the forced select case of n{}", a.member));
                  },
                  [&](const auto&) {
                    return wording_by_name(text("`{}`", with_escapes(sim::to_text(first))));
@@ -285,35 +259,6 @@ std::size_t fault_ended_by(const sim::Timeline& timeline, std::size_t step) {
   });
 }
 
-std::string degraded_links_sentence(sim::Timeline& timeline, const Intervention& fault) {
-  std::vector<trace::Blocker> links;
-  for (const std::size_t step : fault.steps) {
-    const sim::Action action = timeline.action_before(step);
-    const auto* set = get_if<sim::SetLink>(&action);
-    // Only latency and the loss between members have words.
-    if (set == nullptr || (set->quality.latency == Nanos(0) &&
-                           (set->quality.loss == 0 || set->from.kind != set->to.kind)))
-      return {};
-    links.push_back({.kind = trace::Blocker::Kind::DegradedLink, .at = set->from, .to = set->to});
-  }
-  if (links.size() < 2) return {};
-  // `link n1` degrades both directions of each of its links, which would make a long list.
-  const auto is_center = [&](const server::Address& one) {
-    return 2 * std::ranges::count(links, one, &trace::Blocker::at) == std::ssize(links) &&
-           2 * std::ranges::count(links, one, &trace::Blocker::to) == std::ssize(links);
-  };
-  const server::Address center = is_center(links.front().at) ? links.front().at : links.front().to;
-  const bool is_mutual =
-      is_center(center) && std::ranges::all_of(links, [&](const trace::Blocker& one) {
-        return std::ranges::contains(links,
-                                     trace::Blocker{.kind = one.kind, .at = one.to, .to = one.at});
-      });
-  if (is_mutual) std::erase_if(links, [&](const trace::Blocker& one) { return one.at != center; });
-  return as_sentence(
-      trace::blockers_text(timeline.world_at(fault.step()), links, trace::Tense::Present) +
-      (is_mutual ? ", in both directions" : ""));
-}
-
 bool Intervention::has_step(std::size_t step) const {
   return std::ranges::binary_search(steps, step);
 }
@@ -376,7 +321,6 @@ std::vector<Intervention> interventions_of(const sim::Timeline& timeline, std::s
                                         : wording_by_name(command_name(first));
     one.name = std::move(wording.name);
     one.question = std::move(wording.question);
-    one.clause = std::move(wording.clause);
   }
   tell_twins_apart(out, lines);
   return out;

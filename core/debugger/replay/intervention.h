@@ -27,7 +27,6 @@ struct Intervention {
   std::vector<std::size_t> steps = {};  // ascending
   std::string name = {};                // "the crash of n1", "`del k1`"
   std::string question = {};            // "What if n1 hadn't crashed?"
-  std::string clause = {};              // of a fault: "n1 crashed"
   LineOfFault line = {};                // of a fault, if a line of the scenario has only that
   std::string place = {};               // " in line 8", if another fault has the same name
 
@@ -46,8 +45,6 @@ bool is_injected_fault(const sim::Action& action);
 bool is_intervention(const sim::Action& action);
 // "`crash n2 for 2s`", or "the crash of n2" if no line has injected it.
 std::string name_of(const Intervention& one);
-// Names all the links of a fault that degrades several, where a step's narration names one. Empty for any other fault.
-std::string degraded_links_sentence(sim::Timeline& timeline, const Intervention& fault);
 // If the action of this step is a restart, a heal or another repair, returns the step of its fault. Otherwise 0.
 std::size_t fault_ended_by(const sim::Timeline& timeline, std::size_t step);
 

@@ -48,7 +48,7 @@ orrery_library(console
     console/commands/server_flag_rows.cc console/commands/session.cc console/commands/snapshot_restore.cc
     console/commands/source.cc console/commands/stepping.cc console/commands/table.cc console/commands/time_travel.cc
     console/commands/why.cc console/commands/workload.cc
-  USES base proto disk wal backend auth mvcc watch datadir external_node sim invariants narration trace result flow step_why question
+  USES base proto disk wal backend auth mvcc watch datadir external_node sim invariants narration trace result flow question
     replay why language etcdctl client rule_catalog plain_code code_outline debugger)
 
 # What only the command line uses, so that the window does not wait for it.

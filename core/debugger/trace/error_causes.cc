@@ -6,7 +6,6 @@
 
 #include "auth/jwt.h"
 #include "auth/tokens.h"
-#include "base/strings/plural.h"
 #include "base/text.h"
 #include "base/uncoded_errors.h"
 #include "compat/release.h"
@@ -16,6 +15,7 @@
 #include "narration/key_and_entry_format.h"
 #include "narration/list_format.h"
 #include "server/membership/membership.h"
+#include "trace/check_facts.h"
 #include "trace/decision.h"
 #include "trace/obstacles.h"
 #include "trace/permission_check.h"
@@ -27,13 +27,16 @@ namespace {
 
 using narration::shown;
 using narration::shown_key;
+using narration::WordedFact;
 
 std::string describe_request(const Decision& d) {
   return request_text(d.request, d.leases, d.world);
 }
 
-std::string plain_failure(const Decision& d) {
-  return text("n{} could not execute `{}`: {}.", d.member, describe_request(d), d.error->detail);
+WordedFact plain_failure(const Decision& d) {
+  return {"not-executed",
+          "{n} could not execute `{request}`: {error}",
+          {{"request", describe_request(d)}, {"error", d.error->detail}}};
 }
 
 // -- keys
@@ -69,42 +72,53 @@ std::optional<rpc::PutRequest> find_put(const Decision& d, bool only_taken,
   return std::nullopt;
 }
 
-std::string empty_key(const Decision& d) {
+WordedFact empty_key(const Decision& d) {
   // "the put names a key"
   const std::string& condition = d.failed_guard()->description;
   const std::string part = condition.substr(4, condition.find(' ', 4) - 4);
-  return text("The key of the {} is empty, and a key needs at least one byte.",
-              part == "range" ? "get" : part);
+  return {"key-empty",
+          "the key of the {operation} [is|was] empty, and a key needs at least one byte",
+          {{"operation", part == "range" ? "get" : part}}};
 }
 
-std::string key_not_found(const Decision& d) {
+WordedFact key_not_found(const Decision& d) {
   const mvcc::Store& store = d.run().store;
   const auto put = find_put(d, true, [&](const rpc::PutRequest& one) {
     return (one.ignore_value || one.ignore_lease) &&
            !store.index().find(one.key, store.current_revision());
   });
-  if (!put) return "The transaction has an operation that is neither a get, put, delete nor txn.";
-  return text("The key {} does not exist at revision {}, so the put cannot keep its {}.",
-              shown_key(put->key), store.current_revision(), put->ignore_value ? "value" : "lease");
+  if (!put)
+    return {"operation-unknown",
+            "the transaction has an operation that is neither a get, put, delete nor txn"};
+  return {"key-missing",
+          "the key {key} [does|did] not exist at revision {revision}, so the put [cannot|could "
+          "not] keep its {field}",
+          {{"key", shown_key(put->key)},
+           {"revision", store.current_revision()},
+           {"field", put->ignore_value ? "value" : "lease"}}};
 }
 
-std::string value_provided(const Decision& d) {
+WordedFact value_provided(const Decision& d) {
   const auto put =
       find_put(d, false, [](auto& one) { return one.ignore_value && !one.value.empty(); });
-  return text("The put of {} sets --ignore-value, but also has the value {}.", shown_key(put->key),
-              shown(put->value));
+  return {"value-provided",
+          "the put of {key} sets --ignore-value, but also has the value {value}",
+          {{"key", shown_key(put->key)}, {"value", shown(put->value)}}};
 }
 
-std::string lease_provided(const Decision& d) {
+WordedFact lease_provided(const Decision& d) {
   const auto put =
       find_put(d, false, [](auto& one) { return one.ignore_lease && one.lease != LeaseId(0); });
-  return text("The put of {} sets --ignore-lease, but also has the lease {}.", shown_key(put->key),
-              d.leases.name_of(put->lease));
+  return {"lease-provided",
+          "the put of {key} sets --ignore-lease, but also has the lease {lease}",
+          {{"key", shown_key(put->key)}, {"lease", d.leases.name_of(put->lease)}}};
 }
 
-std::string too_many_ops(const Decision& d) {
-  return text("The transaction has a list of {} operations, and --max-txn-ops leaves room for {}.",
-              d.failed_fact("operations"), d.failed_fact("limit"));
+WordedFact too_many_ops(const Decision& d) {
+  return {
+      "too-many-ops",
+      "the transaction has a list of {count} operations, and --max-txn-ops leaves room for {limit}",
+      {{"count", d.failed_fact("operations")}, {"limit", d.failed_fact("limit")}}};
 }
 
 void keep_puts_of(rpc::TxnRequest& txn, const Blob& key) {
@@ -120,32 +134,48 @@ void keep_puts_of(rpc::TxnRequest& txn, const Blob& key) {
 }
 
 // The key at fault is one whose puts alone fail the store's validation.
-std::string duplicate_key(const Decision& d) {
+WordedFact duplicate_key(const Decision& d) {
   const auto put = find_put(d, false, [&](const rpc::PutRequest& one) {
     rpc::TxnRequest txn = get<rpc::TxnRequest>(d.request);
     keep_puts_of(txn, one.key);
     return !mvcc::validate(txn, SIZE_MAX);
   });
-  return text(
-      "One branch of the transaction writes {} twice, and a revision can change a key only once.",
-      put ? shown_key(put->key) : "a key");
+  return {
+      "key-duplicate",
+      "one branch of the transaction writes {key} twice, and a revision can change a key only once",
+      {{"key", put ? shown_key(put->key) : "a key"}}};
 }
 
 std::int64_t requested_revision(const Decision& d) {
   if (const auto* get = get_if<rpc::RangeRequest>(&d.request)) return get->revision;
   if (const auto* compact = get_if<rpc::CompactionRequest>(&d.request)) return compact->revision;
-  const auto* hash = message_in<rpc::HashKVRequest, rpc::MaintenanceRequest>(d.request);
-  return hash != nullptr ? hash->revision : d.failed_fact("asked");
+  if (const auto* hash = message_in<rpc::HashKVRequest, rpc::MaintenanceRequest>(d.request))
+    return hash->revision;
+  // In a transaction, it is that of the first get which the store cannot serve.
+  std::vector<rpc::RequestOp> all;
+  if (const auto* txn = get_if<rpc::TxnRequest>(&d.request)) add_operations(all, *txn, &d.run());
+  for (const rpc::RequestOp& op : all) {
+    const auto* get = get_if<rpc::RangeRequest>(&op.request);
+    if (get == nullptr || get->revision == 0) continue;
+    if (get->revision > d.run().store.current_revision() ||
+        get->revision < d.run().store.compact_revision())
+      return get->revision;
+  }
+  return d.failed_fact("asked");
 }
 
-std::string compacted(const Decision& d) {
-  return text("The request asks for revision {}, but n{} has already compacted at revision {}.",
-              requested_revision(d), d.member, d.run().store.compact_revision());
+WordedFact compacted(const Decision& d) {
+  return {"revision-compacted",
+          "the request [asks|asked] for revision {asked}, but {n} [has|had] already compacted at "
+          "revision {revision}",
+          {{"asked", requested_revision(d)}, {"revision", d.run().store.compact_revision()}}};
 }
 
-std::string future_revision(const Decision& d) {
-  return text("The request asks for revision {}, but n{}'s store is only at revision {}.",
-              requested_revision(d), d.member, d.run().store.current_revision());
+WordedFact future_revision(const Decision& d) {
+  return {"revision-future",
+          "the request [asks|asked] for revision {asked}, but {n}'s store [is|was] only at "
+          "revision {revision}",
+          {{"asked", requested_revision(d)}, {"revision", d.run().store.current_revision()}}};
 }
 
 std::string alarmed_members(const Decision& d, rpc::AlarmType type) {
@@ -156,60 +186,72 @@ std::string alarmed_members(const Decision& d, rpc::AlarmType type) {
   return narration::format_list(names);
 }
 
-std::string no_space(const Decision& d) {
+WordedFact no_space(const Decision& d) {
   const std::string alarmed = alarmed_members(d, rpc::AlarmType::NoSpace);
   if (!alarmed.empty()) {
-    return text(
-        "The NOSPACE alarm of {} is active: puts fail until space is freed and `alarm disarm` "
-        "clears it.",
-        alarmed);
+    return {"alarm-no-space",
+            "the NOSPACE alarm of {members} [is|was] active: puts fail until space is freed and "
+            "`alarm disarm` clears it",
+            {{"members", alarmed}}};
   }
-  return text("n{}'s backend has {} bytes, and with this request it reaches its quota of {} bytes.",
-              d.member, d.run().backend.size(), d.world.settings_of(d.member).store.quota_bytes);
+  return {"quota-exceeded",
+          "{n}'s backend [has|had] {bytes} bytes, and with this request it [reaches|reached] its "
+          "quota of {quota} bytes",
+          {{"bytes", d.run().backend.size()},
+           {"quota", d.world.settings_of(d.member).store.quota_bytes}}};
 }
 
-std::string corrupt_cluster(const Decision& d) {
-  return text("The CORRUPT alarm of {} is active, because the members' stores differ.",
-              alarmed_members(d, rpc::AlarmType::Corrupt));
+WordedFact corrupt_cluster(const Decision& d) {
+  return {
+      "alarm-corrupt",
+      "the CORRUPT alarm of {members} [is|was] active, which says that the members' stores differ",
+      {{"members", alarmed_members(d, rpc::AlarmType::Corrupt)}}};
 }
 
-std::string too_large(const Decision& d) {
+WordedFact too_large(const Decision& d) {
   const rpc::InternalRequest logged{
       .id = 0, .username = d.user.username, .auth_revision = d.user.revision, .request = d.request};
-  return text("The request takes about {} bytes in the log, and --max-request-bytes is {}.",
-              datadir::encode_payload(datadir::StorageVersion{}, logged).size(),
-              d.world.settings_of(d.member).calls.max_request_bytes);
+  return {"request-too-large",
+          "the request takes about {bytes} bytes in the log, and --max-request-bytes is {limit}",
+          {{"bytes", datadir::encode_payload(datadir::StorageVersion{}, logged).size()},
+           {"limit", d.world.settings_of(d.member).calls.max_request_bytes}}};
 }
 
 // -- leases
 
-std::string lease_not_found(const Decision& d) {
+WordedFact lease_not_found(const Decision& d) {
   const LeaseId id = d.failed_lease();
-  const std::string name = d.leases.name_of(id);
+  const narration::Operand name{"lease", d.leases.name_of(id)};
   std::optional<std::int64_t> ttl;
   for (const auto& [no, client] : d.world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       const auto* revoke = message_in<rpc::LeaseRevokeRequest, rpc::LeaseRequest>(call.request);
       if (!call.answer || call.answer->error) continue;
-      if (revoke != nullptr && revoke->id == id)
-        return text("Lease {} was revoked by c{}.", name, no);
+      if (revoke != nullptr && revoke->id == id) {
+        return {
+            "lease-was-revoked", "lease {lease} was revoked by c{client}", {name, {"client", no}}};
+      }
       const auto* grant =
           get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&call.answer->response));
       if (grant != nullptr && grant->id == id) ttl = grant->ttl;
     }
   }
-  if (ttl)
-    return text("Lease {} no longer exists: its TTL was {} s, and it has ended.", name, *ttl);
-  return text("n{} has no lease {}.", d.member, name);
+  if (!ttl) return {"lease-missing", "{n} [has|had] no lease {lease}", {name}};
+  return {"lease-ended",
+          "lease {lease} no longer [exists|existed]: its TTL was {ttl} s, and it [has|had] ended",
+          {name, {"ttl", *ttl}}};
 }
 
-std::string lease_exists(const Decision& d) {
-  return text("A lease with the ID {:x} already exists.", d.failed_lease().value());
+WordedFact lease_exists(const Decision& d) {
+  return {"lease-duplicate",
+          "a lease with the ID {id} already [exists|existed]",
+          {{"id", text("{:x}", d.failed_lease().value())}}};
 }
 
-std::string ttl_too_large(const Decision& d) {
-  return text("The TTL of {} s is above the maximum of {} s.", d.failed_fact("ttl"),
-              lease::kMaxTtl);
+WordedFact ttl_too_large(const Decision& d) {
+  return {"ttl-too-large",
+          "the TTL of {ttl} s is above the maximum of {limit} s",
+          {{"ttl", d.failed_fact("ttl")}, {"limit", lease::kMaxTtl}}};
 }
 
 // -- users and roles
@@ -233,89 +275,105 @@ AuthNames names_in(const Decision& d) {
   return out;
 }
 
-std::string denied(const Decision& d) {
+WordedFact denied(const Decision& d) {
   const bool adds_nobody =
       d.error->code == Errc::UserEmpty && (!d.run().auth.enabled() || !d.user.username.empty());
-  return adds_nobody ? "The name of the new user is empty." : explain_permissions(d).sentence;
+  if (adds_nobody) return {"user-empty", "the name of the new user is empty"};
+  return permission_fact(d);
 }
 
-std::string auth_failed(const Decision& d) {
+WordedFact auth_failed(const Decision& d) {
   const std::string user = names_in(d).user;
-  return d.run().auth.users().contains(user)
-             ? text("The password given for user {} is wrong.", shown(user))
-             : text("User {} does not exist, although etcd's error does not reveal that.",
-                    shown(user));
+  const narration::Operands name{{"user", shown(user)}};
+  if (d.run().auth.users().contains(user))
+    return {"password-wrong", "the password given for user {user} [is|was] wrong", name};
+  return {"login-unknown",
+          "user {user} [does|did] not exist, although etcd's error does not reveal that", name};
 }
 
-std::string invalid_jwt(const Decision& d) {
+WordedFact invalid_jwt(const Decision& d) {
   const auto jwt = auth::parse_jwt(d.token);
-  if (!jwt) return "The auth token is not a JWT.";
+  if (!jwt) return {"token-no-jwt", "the auth token is not a JWT"};
   const Nanos offset = d.world.member(d.member).faults().wall_offset;
   const std::int64_t now =
       (d.world.clock_of(d.member) + offset.value()).value() / seconds(1).value();
   if (!jwt->claims.expires || *jwt->claims.expires > now)
-    return "The JWT was not issued by this cluster.";
-  const std::string clock = offset > Nanos(0) ? text(", by n{}'s clock, which is {} ahead",
-                                                     d.member, narration::time_text(offset))
-                                              : "";
-  return text("The JWT has outlived its TTL of {} s{}.", d.run().auth.rules().token_ttl, clock);
+    return {"jwt-foreign", "the JWT was not issued by this cluster"};
+  const narration::Operand ttl{"ttl", d.run().auth.rules().token_ttl};
+  if (offset <= Nanos(0))
+    return {"jwt-expired", "the JWT [has|had] outlived its TTL of {ttl} s", {ttl}};
+  return {
+      "jwt-expired-early",
+      "the JWT [has|had] outlived its TTL of {ttl} s, by {n}'s clock, which [is|was] {time} ahead",
+      {ttl, {"time", offset}}};
 }
 
-std::string invalid_token(const Decision& d) {
+WordedFact invalid_token(const Decision& d) {
   const auth::AuthStore& auth = d.run().auth;
   if (auth.provider_is_off())
-    return text("n{}'s token provider is off, so it accepts no token.", d.member);
+    return {"tokens-off", "{n}'s token provider [is|was] off, so it [accepts|accepted] no token"};
   if (auth.rules().jwt) return invalid_jwt(d);
-  if (!auth::token_index(d.token))
-    return "The auth token is malformed: a simple token ends in a dot and a log index.";
+  if (!auth::token_index(d.token)) {
+    return {"token-malformed",
+            "the auth token is malformed: a simple token ends in a dot and a log index"};
+  }
   switch (d.token_loss.kind) {
     case TokenLoss::Kind::Expired:
-      return text("The auth token expired on n{} after {} s without use (--auth-token-ttl).",
-                  d.member, auth.rules().token_ttl);
+      return {"token-expired",
+              "the auth token expired on {n} after {ttl} s without use (--auth-token-ttl)",
+              {{"ttl", auth.rules().token_ttl}}};
     case TokenLoss::Kind::Restarted:
-      return text("n{} has restarted since the login, and it keeps simple tokens only in memory.",
-                  d.member);
+      return {"token-forgotten",
+              "{n} [has|had] restarted since the login, and it keeps simple tokens only in memory"};
     case TokenLoss::Kind::Revoked:
-      return text("n{} has revoked the auth token since the login.", d.member);
+      return {"token-revoked", "{n} [has|had] revoked the auth token since the login"};
     case TokenLoss::Kind::NeverKnown: break;
   }
-  return text("n{} has no record of the login that issued the auth token.", d.member);
+  return {"token-unknown", "{n} [has|had] no record of the login that issued the auth token"};
 }
 
-std::string invalid_auth_change(const Decision& d) {
+WordedFact invalid_auth_change(const Decision& d) {
   const auto* grant = message_in<rpc::AuthRoleGrantPermissionRequest, rpc::AuthRequest>(d.request);
   if (grant == nullptr || !grant->permission) {
-    return text("Authentication is enabled, and `{}` would leave nobody to administer it.",
-                describe_request(d));
+    return {"no-administrator",
+            "authentication is enabled, and `{request}` would leave nobody to administer it",
+            {{"request", describe_request(d)}}};
   }
-  if (grant->permission->key.empty()) return "The permission's key is empty.";
-  return text("The permission's range is empty: its end {} is not after its key {}.",
-              shown_key(grant->permission->range_end), shown_key(grant->permission->key));
+  if (grant->permission->key.empty()) return {"grant-key-empty", "the permission's key is empty"};
+  return {"grant-range-empty",
+          "the permission's range is empty: its end {end} is not after its key {key}",
+          {{"end", shown_key(grant->permission->range_end)},
+           {"key", shown_key(grant->permission->key)}}};
 }
 
-std::string permission_not_granted(const Decision& d) {
+WordedFact permission_not_granted(const Decision& d) {
   const KeyRange keys = keys_in(d.request).front();
-  return text("Role {} has no permission on exactly {}.", shown(names_in(d).role),
-              narration::describe_range(keys.key, keys.range_end));
+  return {"not-granted",
+          "role {role} [has|had] no permission on exactly {range}",
+          {{"role", shown(names_in(d).role)},
+           {"range", narration::describe_range(keys.key, keys.range_end)}}};
 }
 
 struct NameCause {
   Errc code;
-  std::string_view description;
+  std::string_view kind;
+  std::string_view words;
 };
 
 constexpr auto kNameCauses = std::to_array<NameCause>({
-    {Errc::RoleEmpty, "The name of the new role is empty."},
-    {Errc::UserAlreadyExist, "User {0} already exists."},
-    {Errc::UserNotFound, "User {0} does not exist."},
-    {Errc::RoleAlreadyExist, "Role {1} already exists."},
-    {Errc::RoleNotFound, "Role {1} does not exist."},
-    {Errc::RoleNotGranted, "User {0} does not have the role {1}."},
-    {Errc::PermissionNotGiven, "The grant to role {1} carries no permission."},
-    {Errc::AuthNotEnabled, "Authentication is off, so user {0} cannot log in."},
-    {Errc::RootUserNotExist, "User root does not exist, and `auth enable` requires it."},
-    {Errc::RootRoleNotExist,
-     "User root does not have the role root, which `auth enable` requires."},
+    {Errc::RoleEmpty, "role-empty", "the name of the new role is empty"},
+    {Errc::UserAlreadyExist, "user-exists", "user {user} already [exists|existed]"},
+    {Errc::UserNotFound, "user-missing", "user {user} [does|did] not exist"},
+    {Errc::RoleAlreadyExist, "role-exists", "role {role} already [exists|existed]"},
+    {Errc::RoleNotFound, "role-missing", "role {role} [does|did] not exist"},
+    {Errc::RoleNotGranted, "role-not-granted", "user {user} [does|did] not have the role {role}"},
+    {Errc::PermissionNotGiven, "grant-empty", "the grant to role {role} carries no permission"},
+    {Errc::AuthNotEnabled, "login-without-auth",
+     "authentication [is|was] off, so user {user} [cannot|could not] log in"},
+    {Errc::RootUserNotExist, "root-missing",
+     "user root [does|did] not exist, and `auth enable` requires it"},
+    {Errc::RootRoleNotExist, "root-without-role",
+     "user root [does|did] not have the role root, which `auth enable` requires"},
 });
 
 // -- members
@@ -337,174 +395,228 @@ MemberChange change_in(const Decision& d) {
   return out;
 }
 
-std::string urls_invalid(const Decision& d) {
-  return text("The peer URLs {} are not of the form http://HOST:PORT.",
-              shown_key(joined(change_in(d).urls, ","), 60));
+WordedFact urls_invalid(const Decision& d) {
+  return {"urls-invalid",
+          "the peer URLs {urls} are not of the form http://HOST:PORT",
+          {{"urls", shown_key(joined(change_in(d).urls, ","), 60)}}};
 }
 
-std::string member_not_found(const Decision& d) {
+WordedFact member_not_found(const Decision& d) {
   const NodeId id = change_in(d).id;
   if (id == NodeId(0) && !change_in(d).urls.empty()) {
-    return "The ID that follows from these peer URLs and this second belongs to a removed member.";
+    return {"id-removed",
+            "the ID that follows from these peer URLs and this second belongs to a removed member"};
   }
-  return d.run().membership.removed().contains(id)
-             ? text("The member {} was removed from the cluster.", member_name(d.world, id))
-             : text("No member of the cluster has the ID {:x}.", id.value());
+  if (d.run().membership.removed().contains(id)) {
+    return {"member-removed",
+            "the member {member} was removed from the cluster",
+            {{"member", member_name(d.world, id)}}};
+  }
+  return {"member-unknown",
+          "no member of the cluster [has|had] the ID {id}",
+          {{"id", text("{:x}", id.value())}}};
 }
 
-std::string url_in_use(const Decision& d) {
+WordedFact url_in_use(const Decision& d) {
   const MemberChange change = change_in(d);
   for (const auto& [id, member] : d.run().membership.members()) {
     const auto url = std::ranges::find_first_of(change.urls, member.peer_urls);
     if (id == change.id || url == change.urls.end()) continue;
-    return text("The member {} already has the peer URL {}.", member_name(d.world, id),
-                shown_key(*url, 60));
+    return {"url-in-use",
+            "the member {member} already [has|had] the peer URL {url}",
+            {{"member", member_name(d.world, id)}, {"url", shown_key(*url, 60)}}};
   }
-  return "The ID that follows from these peer URLs and this second belongs to a current member.";
+  return {"id-in-use",
+          "the ID that follows from these peer URLs and this second belongs to a current member"};
 }
 
-std::string not_a_learner(const Decision& d) {
-  return text("{} is already a voter, and only a learner can be promoted.",
-              member_name(d.world, change_in(d).id));
+narration::Operand named_in_change(const Decision& d) {
+  return {"member", member_name(d.world, change_in(d).id)};
 }
 
-std::string too_many_learners(const Decision& d) {
-  return text("The cluster already has {}, and its limit on learners is {}.",
-              count_text(static_cast<std::uint64_t>(d.failed_fact("learners")), "learner"),
-              d.failed_fact("max_learners"));
+WordedFact not_a_learner(const Decision& d) {
+  return {"already-voter",
+          "{member} [is|was] already a voter, and only a learner can be promoted",
+          {named_in_change(d)}};
 }
 
-std::string not_enough_started(const Decision& d) {
-  return text(
-      "After this change, only {} of {} voters would have been started, which is no quorum.",
-      d.failed_fact("then.started"), d.failed_fact("then.all"));
+WordedFact too_many_learners(const Decision& d) {
+  return {"too-many-learners",
+          "the cluster already [has|had] {count:learner}, and its limit on learners is {limit}",
+          {{"count", d.failed_fact("learners")}, {"limit", d.failed_fact("max_learners")}}};
 }
 
-std::string learner_not_ready(const Decision& d) {
-  return text(
-      "The learner {} has the log up to index {} and the leader up to {}, and promotion needs 90 "
-      "percent.",
-      member_name(d.world, change_in(d).id), d.failed_fact("match"), d.failed_fact("own"));
+WordedFact not_enough_started(const Decision& d) {
+  return {"too-few-started",
+          "after this change, only {started} of {voters} voters would have been started, which is "
+          "no quorum",
+          {{"started", d.failed_fact("then.started")}, {"voters", d.failed_fact("then.all")}}};
 }
 
-std::string unhealthy(const Decision& d) {
+WordedFact learner_not_ready(const Decision& d) {
+  return {"learner-behind",
+          "the learner {member} [has|had] the log up to index {match} and the leader up to {last}, "
+          "and promotion needs 90 percent",
+          {named_in_change(d), {"match", d.failed_fact("match")}, {"last", d.failed_fact("own")}}};
+}
+
+WordedFact unhealthy(const Decision& d) {
   const bool adds = d.failed_guard("needed") != nullptr;
   const std::int64_t needed = adds ? d.failed_fact("needed") : d.failed_fact("needed + 1");
-  const bool needs_all = adds && std::cmp_equal(needed, d.run().membership.voters());
-  return text(
-      "n{} counts {} as connected for the last 5 s, itself included, and this change needs {}{}.",
-      d.member, count_text(static_cast<std::uint64_t>(d.failed_fact("connected")), "voter"), needed,
-      needs_all ? ", which is every voter" : "");
+  const narration::Operands counts{{"connected", d.failed_fact("connected")}, {"needed", needed}};
+  if (adds && std::cmp_equal(needed, d.run().membership.voters())) {
+    return {"not-all-connected",
+            "{n} [counts|counted] {connected:voter} as connected for the last 5 s, itself "
+            "included, and this change needs {needed}, which is every voter",
+            counts};
+  }
+  return {"too-few-connected",
+          "{n} [counts|counted] {connected:voter} as connected for the last 5 s, itself included, "
+          "and this change needs {needed}",
+          counts};
 }
 
-std::string not_for_learner(const Decision& d) {
-  return text("n{} is a learner, which serves only serializable reads and its status.", d.member);
+WordedFact not_for_learner(const Decision& /*d*/) {
+  return {"is-learner",
+          "{n} [is|was] a learner, which serves only serializable reads and its status"};
 }
 
 // -- leadership
 
-std::string not_leader(const Decision& d) {
+WordedFact not_leader(const Decision& d) {
   const NodeId leader = d.run().raft.leader();
-  return text("Only the leader serves `{}`, and n{} {}.", describe_request(d), d.member,
-              leader == NodeId(0) ? "knows of none" : "follows " + member_name(d.world, leader));
+  const narration::Operand request{"request", describe_request(d)};
+  if (leader == NodeId(0))
+    return {"leader-unknown",
+            "only the leader serves `{request}`, and {n} [knows|knew] of none",
+            {request}};
+  return {"leader-elsewhere",
+          "only the leader serves `{request}`, and {n} [follows|followed] {leader}",
+          {request, {"leader", member_name(d.world, leader)}}};
 }
 
-std::string bad_transferee(const Decision& d) {
-  const NodeId id = change_in(d).id;
-  return text("The target {} is {}, and only a voter can become the leader.",
-              member_name(d.world, id),
-              d.run().membership.find(id) == nullptr ? "not a member" : "a learner");
+WordedFact bad_transferee(const Decision& d) {
+  const bool is_member = d.run().membership.find(change_in(d).id) != nullptr;
+  return {"target-no-voter",
+          "the target {member} [is|was] {role}, and only a voter can become the leader",
+          {named_in_change(d), {"role", is_member ? "a learner" : "not a member"}}};
 }
 
-std::string transfer_timed_out(const Decision& d) {
-  const NodeId id = change_in(d).id;
-  const std::uint32_t no = d.world.number_of(id);
-  std::string_view state = "won no election in time";
-  if (no != 0 && are_apart(d.world, server::member_address(d.member), server::member_address(no))) {
-    state = "is partitioned from the leader";
+WordedFact transfer_timed_out(const Decision& d) {
+  const std::uint32_t no = d.world.number_of(change_in(d).id);
+  const narration::Operands target{named_in_change(d)};
+  if (no == 0 || !d.world.member(no).up()) {
+    return {"target-down",
+            "the target {member} [is|was] not running, so the leadership did not move", target};
   }
-  if (no == 0 || !d.world.member(no).up()) state = "is not running";
-  return text("The target {} {}, so the leadership did not move.", member_name(d.world, id), state);
+  if (are_apart(d.world, server::member_address(d.member), server::member_address(no))) {
+    return {
+        "target-apart",
+        "the target {member} [is|was] partitioned from the leader, so the leadership did not move",
+        target};
+  }
+  return {"target-late",
+          "the target {member} won no election in time, so the leadership did not move", target};
 }
 
-std::string leader_changed(const Decision& d) {
+WordedFact leader_changed(const Decision& d) {
   const raft::Raft& raft = d.run().raft;
   if (raft.leader() == NodeId(0)) return plain_failure(d);
-  return text(
-      "While n{} waited for its read index, {} became its leader, and an index from before cannot "
-      "be trusted.",
-      d.member, member_name(d.world, raft.leader()));
+  return {"leader-changed",
+          "while {n} waited for its read index, {leader} became its leader, and an index from "
+          "before cannot be trusted",
+          {{"leader", member_name(d.world, raft.leader())}}};
 }
 
-std::string proposal_dropped(const Decision& d) {
+WordedFact proposal_dropped(const Decision& d) {
   const GuardRecord* guard = d.failed_guard();
   if (d.failed_guard("transferee") != nullptr) {
-    return text(
-        "n{} is transferring its leadership to {}, and takes no proposals meanwhile.", d.member,
-        member_name(d.world, NodeId(static_cast<std::uint64_t>(d.failed_fact("transferee")))));
+    const NodeId target(static_cast<std::uint64_t>(d.failed_fact("transferee")));
+    return {
+        "transferring",
+        "{n} [is|was] transferring its leadership to {member}, and takes no proposals meanwhile",
+        {{"member", member_name(d.world, target)}}};
   }
   if (guard == nullptr) return plain_failure(d);
-  return text("n{}'s Raft takes a proposal only if {}.", d.member, guard->description);
+  return {"proposal-dropped",
+          "{n}'s Raft takes a proposal only if {condition}",
+          {{"condition", guard->description}}};
 }
 
-std::string too_many_requests(const Decision& d) {
-  return text(
-      "n{} has committed up to index {} but applied only up to {}, and accepts no proposal beyond "
-      "a gap of {}.",
-      d.member, d.failed_fact("committed"), d.failed_fact("applied"), d.failed_fact("gap_limit"));
+WordedFact too_many_requests(const Decision& d) {
+  return {"apply-gap",
+          "{n} [has|had] committed up to index {commit} but applied only up to {applied}, and "
+          "accepts no proposal beyond a gap of {limit}",
+          {{"commit", d.failed_fact("committed")},
+           {"applied", d.failed_fact("applied")},
+           {"limit", d.failed_fact("gap_limit")}}};
 }
 
-// A traced request has more to say: see waits_for().
-std::string timed_out(const Decision& d) {
-  if (!narration::is_write(d.request)) return read_index_obstacle(d.world, d.member).text;
-  const std::string obstacle = leader_obstacle(d.world, d.member).text;
-  return text("n{} did not apply the request within {}{}.", d.member,
-              narration::time_text(d.world.settings_of(d.member).calls.request_timeout),
-              obstacle.empty() ? "" : ": " + obstacle);
+// What the request waited for takes its trace: see waits_for().
+WordedFact timed_out(const Decision& d) {
+  if (!narration::is_write(d.request)) return {"read-timed-out", "{n} got no read index in time"};
+  return {"write-timed-out",
+          "{n} did not apply the request within {time}",
+          {{"time", d.world.settings_of(d.member).calls.request_timeout}}};
 }
 
 // -- downgrades
 
-std::string downgrade_cause(const Decision& d) {
+WordedFact downgrade_cause(const Decision& d) {
   const auto* request = message_in<rpc::DowngradeRequest, rpc::MaintenanceRequest>(d.request);
   const server::Membership& cluster = d.run().membership;
   const Errc code = d.error->code;
+  const narration::Operand version{"version", text("{}", cluster.version())};
   if (code == Errc::DowngradeTargetFormat) {
-    return text("The target {} is not a version such as 3.5.", shown(request->version));
+    return {"downgrade-malformed",
+            "the target {target} is not a version such as 3.5",
+            {{"target", shown(request->version)}}};
   }
   if (code == Errc::DowngradeTargetInvalid) {
-    return text("The cluster's version is {}, and the target {} is not the minor version below it.",
-                cluster.version(), shown(request->version));
+    return {"downgrade-too-far",
+            "the cluster's version is {version}, and the target {target} is not the minor version "
+            "below it",
+            {version, {"target", shown(request->version)}}};
   }
-  return code == Errc::DowngradeInProcess
-             ? text("A downgrade to {} is already under way.", cluster.downgrade().target_version)
-             : text("The cluster is at version {}, and no downgrade is under way.",
-                    cluster.version());
+  if (code == Errc::DowngradeInProcess) {
+    return {"downgrade-running",
+            "a downgrade to {target} [is|was] already under way",
+            {{"target", text("{}", cluster.downgrade().target_version)}}};
+  }
+  return {"downgrade-none",
+          "the cluster [is|was] at version {version}, and no downgrade [is|was] under way",
+          {version}};
 }
 
-std::string unmapped(const Decision& d) {
+WordedFact unmapped(const Decision& d) {
   const std::string& detail = d.error->detail;
   if (uncoded_kind(*d.error) == UncodedError::UnknownMethod) {
-    return text("n{} runs etcd {}, which does not have `{}`.", d.member,
-                server::release_of(d.world.member(d.member).plan().release()), describe_request(d));
+    return {"method-unknown",
+            "{n} runs etcd {release}, which does not have `{request}`",
+            {{"release", text("{}", server::release_of(d.world.member(d.member).plan().release()))},
+             {"request", describe_request(d)}}};
   }
   if (uncoded_kind(*d.error) == UncodedError::UserWithoutPassword) {
-    return text("User {} was created with --no-password.", shown(names_in(d).user));
+    return {"no-password",
+            "user {user} was created with --no-password",
+            {{"user", shown(names_in(d).user)}}};
   }
   if (uncoded_kind(*d.error) == UncodedError::NotPrimaryLessor) {
-    return text("n{} could not confirm that it still leads, and only the leader renews leases.",
-                d.member);
+    return {"lessor-not-primary",
+            "{n} could not confirm that it still leads, and only the leader renews leases"};
   }
   const GuardRecord* guard = d.failed_guard();
   if (guard != nullptr && detail.starts_with("etcdserver: ")) {
-    return text("n{} serves `{}` only if {}.", d.member, describe_request(d), guard->description);
+    return {"condition-failed",
+            "{n} serves `{request}` only if {condition}",
+            {{"request", describe_request(d)}, {"condition", guard->description}}};
   }
   return plain_failure(d);
 }
 
 struct ErrorCause {
   Errc code;
-  std::string (*describe)(const Decision&);
+  WordedFact (*describe)(const Decision&);
 };
 
 constexpr auto kErrorCauses = std::to_array<ErrorCause>({
@@ -556,7 +668,7 @@ constexpr auto kErrorCauses = std::to_array<ErrorCause>({
 
 }  // namespace
 
-std::string error_cause(const Decision& decision) {
+WordedFact refusal_fact(const Decision& decision) {
   const auto row = std::ranges::find(kErrorCauses, decision.error->code, &ErrorCause::code);
   if (row != kErrorCauses.end()) return row->describe(decision);
   const auto named = std::ranges::find(kNameCauses, decision.error->code, &NameCause::code);
@@ -567,7 +679,11 @@ std::string error_cause(const Decision& decision) {
   if (named->code == Errc::UserNotFound && !caller.empty() &&
       !decision.run().auth.users().contains(caller))
     names.user = caller;
-  return fmt::format(fmt::runtime(named->description), shown(names.user), shown(names.role));
+  return {named->kind, named->words, {{"user", shown(names.user)}, {"role", shown(names.role)}}};
+}
+
+std::string error_cause(const Decision& decision) {
+  return narration::sentence_about(decision.member, refusal_fact(decision));
 }
 
 }  // namespace orrery::trace

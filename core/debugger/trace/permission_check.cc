@@ -10,6 +10,7 @@
 #include "server/writes/apply_parts.h"
 #include "sim/student_function.h"
 #include "sim/world_lookups.h"
+#include "trace/check_facts.h"
 #include "trace/decision.h"
 #include "trace/request_text.h"
 
@@ -230,46 +231,79 @@ std::vector<Access> accesses_of(const Decision& decision) {
   return lookups.take();
 }
 
-std::string denial_sentence(const PermissionCheck& check, std::string_view what) {
-  const std::string user = narration::shown(check.user.user);
+// "write /locks/17, which is attached to lease L1"
+narration::Operand access_operand(const Access& access) {
+  return {"access", text("{} {}{}", permission_text(access.type),
+                         narration::describe_range(access.keys.key, access.keys.range_end),
+                         access.purpose.empty() ? "" : ", which is " + access.purpose)};
+}
+
+narration::WordedFact denial_fact(const PermissionCheck& check, std::string_view what) {
+  const narration::Operand user{"user", narration::shown(check.user.user)};
+  const narration::Operand request{"request", std::string(what)};
   if (check.refusal == Errc::UserEmpty) {
-    return text("Authentication is enabled, and the request ({}) names no user: it needs --user.",
-                what);
+    return {"user-needed",
+            "authentication is enabled, and the request ({request}) names no user: it needs --user",
+            {request}};
   }
   if (check.refusal == Errc::AuthOldRevision) {
-    return text("The request of user {} carries auth revision {}, but n{} is at auth revision {}.",
-                user, check.request_revision, check.member, check.member_revision);
+    return {"auth-revision-old",
+            "the request of user {user} [carries|carried] auth revision {asked}, but {n} [is|was] "
+            "at auth revision {auth-revision}",
+            {user, {"asked", check.request_revision}, {"auth-revision", check.member_revision}}};
   }
-  if (!check.user.exists) return text("User {} does not exist on n{}.", user, check.member);
+  if (!check.user.exists)
+    return {"denied-no-user", "user {user} [does|did] not exist on {n}", {user}};
   const Access* access = check.deciding();
   if (access == nullptr || !access->refusal) {
-    return text("User {} does not have the role root, which {} requires.", user, what);
+    return {"denied-not-root",
+            "user {user} does not have the role root, which {request} requires",
+            {user, request}};
   }
-  std::string required = text("{} {}", permission_text(access->type),
-                              narration::describe_range(access->keys.key, access->keys.range_end));
-  if (!access->purpose.empty()) required += text(", which is {}", access->purpose);
-  if (check.user.roles.empty())
-    return text("User {} has no role, and so may not {}.", user, required);
-  if (!access->roles.empty())
-    return text("User {} may not {}: {}.", user, required, access->reason);
+  if (check.user.roles.empty()) {
+    return {"denied-no-role",
+            "user {user} has no role, and so may not {access}",
+            {user, access_operand(*access)}};
+  }
+  if (!access->roles.empty()) {
+    return {"denied-in-part",
+            "user {user} may not {access}: {lookup}",
+            {user, access_operand(*access), {"lookup", access->reason}}};
+  }
   std::vector<std::string> roles;
   roles.reserve(check.user.roles.size());
   for (const RoleGrants& one : check.user.roles) roles.push_back(one.role);
-  return text("No role of user {} may {}: the user has the {}.", user, required,
-              describe_roles(roles));
+  return {"denied",
+          "no role of user {user} may {access}: the user has the {roles}",
+          {user, access_operand(*access), {"roles", describe_roles(roles)}}};
 }
 
-std::string verdict_sentence(const PermissionCheck& check, std::string_view what) {
-  if (!check.is_enabled) return "Authentication is off, so every request is allowed.";
-  if (check.refusal) return denial_sentence(check, what);
-  const std::string user = narration::shown(check.user.user);
+narration::WordedFact verdict_fact(const PermissionCheck& check, std::string_view what) {
+  if (!check.is_enabled)
+    return {"allowed-to-all", "authentication is off, so every request is allowed"};
+  if (check.refusal) return denial_fact(check, what);
+  const narration::Operand user{"user", narration::shown(check.user.user)};
   const Access* access = check.deciding();
-  if (access == nullptr) return text("User {} may send this request.", user);
+  if (access == nullptr) return {"allowed-request", "user {user} may send this request", {user}};
   if (check.accesses.size() > 1) {
-    return text("User {} passes all {} lookups.", user, check.accesses.size());
+    return {"allowed-lookups",
+            "user {user} [passes|passed] all {count} lookups",
+            {user, {"count", check.accesses.size()}}};
   }
-  return text("User {} may {} {}: {}.", user, permission_text(access->type),
-              narration::describe_range(access->keys.key, access->keys.range_end), access->reason);
+  return {"allowed",
+          "user {user} may {access}: {lookup}",
+          {user, access_operand(*access), {"lookup", access->reason}}};
+}
+
+narration::WordedFact verdict_fact(const PermissionCheck& check, const Decision& decision) {
+  const bool needs_root = std::ranges::any_of(decision.guards, [](const GuardRecord& guard) {
+    return guard.rule == SafetyRule::AdminNeedsRoot && guard.held;
+  });
+  if (!needs_root || check.refusal || !check.accesses.empty())
+    return verdict_fact(check, server::name_of(decision.request));
+  return {"allowed-to-root",
+          "user {user} has the role root",
+          {{"user", narration::shown(check.user.user)}}};
 }
 
 PermissionCheck check_on(const sim::World& world, std::uint32_t member,
@@ -344,7 +378,7 @@ Result<PermissionCheck> try_access(const sim::World& world, std::uint32_t member
     if (&world.member(no).running() == memory) out = std::move(one);
   }
   out.members = std::move(members);
-  out.sentence = verdict_sentence(out, permission_text(type));
+  out.sentence = narration::sentence_about(out.member, verdict_fact(out, permission_text(type)));
   return out;
 }
 
@@ -356,14 +390,12 @@ PermissionCheck explain_permissions(const Decision& decision) {
   if (decision.error && is_denial(decision.error->code)) out.refusal = decision.error->code;
   // A request that passed shows that this release does not make a lookup that would have failed.
   if (!out.refusal) drop_refused(out.accesses);
-  const bool needs_root = std::ranges::any_of(decision.guards, [](const GuardRecord& guard) {
-    return guard.rule == SafetyRule::AdminNeedsRoot && guard.held;
-  });
-  out.sentence = verdict_sentence(out, server::name_of(decision.request));
-  if (needs_root && !out.refusal && out.accesses.empty()) {
-    out.sentence = text("User {} has the role root.", narration::shown(out.user.user));
-  }
+  out.sentence = narration::sentence_about(out.member, verdict_fact(out, decision));
   return out;
+}
+
+narration::WordedFact permission_fact(const Decision& decision) {
+  return verdict_fact(explain_permissions(decision), decision);
 }
 
 std::vector<Access> accesses_in_txn(const Decision& decision, const rpc::TxnRequest& part,

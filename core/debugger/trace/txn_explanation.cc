@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "narration/compare_operand.h"
 #include "narration/key_and_entry_format.h"
+#include "trace/check_facts.h"
 #include "trace/decision.h"
 #include "trace/permission_check.h"
 #include "trace/request_text.h"
@@ -41,19 +42,31 @@ std::string describe_operand(const rpc::Compare& compare, const CompareOperand& 
                                    : text("{} has {}", narration::shown_key(found.key), value);
 }
 
-std::string false_compare_sentence(const rpc::Compare& compare, const CompareOperand& found,
-                                   const LeaseNames& leases) {
-  const std::string start = text("The compare {} is false", compare_text(compare, leases));
+narration::WordedFact false_compare_fact(const rpc::Compare& compare, const CompareOperand& found,
+                                         const LeaseNames& leases, bool is_nested) {
   const auto [field, value] =
       field_of(compare.target, found.record.value_or(mvccpb::KeyValue{}), leases);
+  narration::Operands operands{
+      {"compare", compare_text(compare, leases) + (is_nested ? " of a nested transaction" : "")},
+      {"field", std::string(field)},
+      {"key", found.record ? narration::shown_key(found.key)
+                           : narration::describe_range(compare.key, compare.range_end)}};
   if (found.record) {
-    return text("{}: the {} of {} is {}.", start, field, narration::shown_key(found.key), value);
+    operands.emplace_back("value", value);
+    return {"compare-false",
+            "the compare {compare} [is|was] false: the {field} of {key} [is|was] {value}",
+            operands};
   }
-  const std::string keys = narration::describe_range(compare.key, compare.range_end);
-  return compare.target == rpc::CompareTarget::Value
-             ? text("{}: {} does not exist, and every compare of a missing value is false.", start,
-                    keys)
-             : text("{}: {} does not exist, so its {} counts as 0.", start, keys, field);
+  if (compare.target == rpc::CompareTarget::Value) {
+    return {"compare-no-value",
+            "the compare {compare} [is|was] false: {key} [does|did] not exist, and every compare "
+            "of a missing value is false",
+            operands};
+  }
+  return {"compare-no-key",
+          "the compare {compare} [is|was] false: {key} [does|did] not exist, so its {field} counts "
+          "as 0",
+          operands};
 }
 
 class TxnLister {
@@ -71,14 +84,15 @@ class TxnLister {
     const bool holds = decision_ != nullptr && compares_hold(decision_->run(), txn.compare);
     if (depth == 0 && runs) {
       out_.branch = holds ? TxnExplanation::Branch::Then : TxnExplanation::Branch::Else;
-      if (holds)
-        out_.sentence = txn.compare.empty() ? "It has no compare." : "Every compare is true.";
+      if (holds) fact_ = {"compares-true", "every compare [is|was] true"};
+      if (txn.compare.empty()) fact_ = {"compares-none", "it has no compare"};
     }
     add_branch(txn.success, LinePart::Then, depth, runs && holds);
     add_branch(txn.failure, LinePart::Else, depth, runs && !holds);
   }
 
   TxnExplanation take() { return std::move(out_); }
+  const std::optional<narration::WordedFact>& fact() const { return fact_; }
 
  private:
   void add_compare(const rpc::Compare& compare, int depth, bool runs) {
@@ -92,8 +106,7 @@ class TxnLister {
     line.detail = text("{}: {}{}", describe_operand(compare, found, leases_),
                        runs ? "" : "would be ", holds ? "true" : "false");
     if (!holds && runs && !std::exchange(has_false_compare_, true)) {
-      out_.sentence = (depth == 0 ? "" : "A nested transaction ran its else branch. ") +
-                      false_compare_sentence(compare, found, leases_);
+      fact_ = false_compare_fact(compare, found, leases_, depth > 0);
     }
   }
 
@@ -131,6 +144,7 @@ class TxnLister {
   const Decision* decision_;
   const LeaseNames& leases_;
   TxnExplanation out_;
+  std::optional<narration::WordedFact> fact_;
   bool has_false_compare_ = false;
 };
 
@@ -140,10 +154,18 @@ TxnExplanation explain_txn(const Decision& decision) {
   TxnLister lister(&decision, decision.leases);
   lister.add(get<rpc::TxnRequest>(decision.request), 0, !decision.error);
   TxnExplanation out = lister.take();
+  if (const auto& fact = lister.fact())
+    out.sentence = narration::sentence_about(decision.member, *fact);
   out.step = decision.step;
   out.member = decision.member;
   if (decision.error) out.branch = TxnExplanation::Branch::Rejected;
   return out;
+}
+
+std::optional<narration::WordedFact> compare_fact(const Decision& decision) {
+  TxnLister lister(&decision, decision.leases);
+  lister.add(get<rpc::TxnRequest>(decision.request), 0, !decision.error);
+  return lister.fact();
 }
 
 TxnExplanation pending_txn(const rpc::TxnRequest& txn, const LeaseNames& leases) {

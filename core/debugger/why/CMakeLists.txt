@@ -1,8 +1,8 @@
 orrery_library(why
   SOURCES
-    answer_chain.cc answer_format.cc ask_why.cc counterfactual.cc fault_comparison.cc fault_verdicts.cc flaw_search.cc
-    function_failure.cc handler_history.cc handler_rules_clients.cc handler_rules_elections.cc handler_rules_log.cc
-    answer_json.cc fact_choice.cc other_run.cc
-    link_evidence.cc markdown.cc program_failure.cc remedy_search.cc remedy_trial.cc
-    short_answer.cc state_difference.cc state_names.cc step_link.cc visible_effect.cc why_job.cc
-  USES base proto raft external_node mvcc compat server client sim invariants narration trace result flow step_why question replay)
+    answer_format.cc answer_json.cc answer_notes.cc answer_parts.cc ask_why.cc counterfactual.cc fact_choice.cc
+    fact_evidence.cc fact_identity.cc fault_comparison.cc fault_verdicts.cc flaw_search.cc function_failure.cc
+    handler_history.cc handler_rules_clients.cc handler_rules_elections.cc handler_rules_log.cc markdown.cc
+    member_roles.cc other_run.cc program_failure.cc remedy_search.cc remedy_trial.cc state_difference.cc state_names.cc
+    step_link.cc violation_facts.cc why_job.cc
+  USES base proto raft external_node mvcc compat server client sim invariants narration trace result flow question replay)

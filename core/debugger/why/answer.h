@@ -92,11 +92,22 @@ struct StoryRow {
   friend bool operator==(const StoryRow&, const StoryRow&) = default;
 };
 
+// A member's role from a step on.
+struct MemberRole {
+  std::uint32_t member = 0;
+  std::size_t step = 0;
+  Nanos time = {};
+  std::string_view role = {};  // a literal: "leader", "down"
+
+  friend bool operator==(const MemberRole&, const MemberRole&) = default;
+};
+
 // The difference between the run and one replay. The last row has the two results.
 struct Story {
   std::vector<StoryRow> rows = {};
   Counterfactual other = {};              // its command is empty if it lacks several faults
   std::vector<WhyLink> other_facts = {};  // that led to its result; their steps are its own
+  std::vector<MemberRole> other_roles = {};
 
   friend bool operator==(const Story&, const Story&) = default;
 };
@@ -111,8 +122,9 @@ struct WhyAnswer {
   std::vector<std::string> verdicts;  // what the replays showed, beyond what `sentence` says
   std::vector<Story> stories;         // one for each cause, the latest first
 
-  std::vector<WhyLink> links;    // in the order of their steps
-  std::vector<WhyLink> details;  // the facts for which the links have no room
+  std::vector<WhyLink> links;     // in the order of their steps
+  std::vector<WhyLink> details;   // the facts for which the links have no room
+  std::vector<MemberRole> roles;  // during those facts
   std::vector<NonCause> non_causes;
   // Whole sentences below the links: "Not a cause: ...", "Either of these is enough: ...", what was left untested.
   std::vector<std::string> notes;
@@ -137,12 +149,16 @@ const Remedy* best_remedy(const WhyAnswer& answer);
 std::string time_in(const Story& story, Nanos time);
 // The same for a row's event of the other run. It is empty if the row's own time is that of the other run too.
 std::string other_run_time(const Story& story, const StoryRow& row);
+// Whether the opening has said all that the row of this fact would.
+bool repeats_opening(const WhyLink& link);
 // The links and the details together, in the order of their steps.
 std::vector<WhyLink> all_facts(const WhyAnswer& answer);
 // The first view, as the console prints it.
 std::string to_brief_text(const WhyAnswer& answer);
 // The same with all details.
 std::string to_text(const WhyAnswer& answer);
+// The lines that follow either of those.
+std::string margins_text(const WhyAnswer& answer);
 // For a report in an issue or a chat.
 std::string to_markdown(const WhyAnswer& answer);
 

@@ -9,6 +9,7 @@
 #include "replay/margin_text.h"
 #include "why/answer.h"
 #include "why/markdown.h"
+#include "why/program_failure.h"
 #include "why/step_link.h"
 
 namespace orrery::explain {
@@ -64,11 +65,6 @@ std::string timed_lines(const std::string& time, const std::vector<std::string>&
   return out;
 }
 
-// The opening has said how things stand.
-bool repeats_opening(const WhyLink& link) {
-  return link.is_of_state && link.weight == FactWeight::InOpening && link.fact.until == Nanos(0);
-}
-
 std::string other_run_line(const Story& story, const StoryRow& row) {
   const std::string time = other_run_time(story, row);
   if (!row.there || (row.is_shared && time.empty())) return {};
@@ -95,8 +91,8 @@ std::string chain_text(const WhyAnswer& answer) {
   const std::vector<WhyLink>& links = answer.links;
   const bool is_fine =
       !links.empty() && links.back().time - links.front().time < seconds(1).value();
-  const bool opens_with_verdict = answer.bug.empty() && answer.rule.empty() &&
-                                  !holds_alternative<ViolationOutcome>(answer.question.outcome);
+  const bool opens_with_verdict =
+      answer.bug.empty() && answer.rule.empty() && first_mistake(links) == nullptr;
   std::string out;
   for (const WhyLink& link : links) {
     const std::string line = labeled_line_text(answer, link);
@@ -111,7 +107,6 @@ std::string chain_text(const WhyAnswer& answer) {
 std::string opening_text(const WhyAnswer& answer) {
   std::string out = text("{}\n  {}\n", answer.question.text, answer.sentence);
   for (const std::string& one : answer.verdicts) out += text("  {}\n", one);
-  for (const Margin& one : answer.margins) out += text("  {}\n", margin_text(one));
   return out;
 }
 
@@ -129,6 +124,10 @@ std::string story_markdown(const Story& story) {
 }
 
 }  // namespace
+
+bool repeats_opening(const WhyLink& link) {
+  return link.is_of_state && link.weight == FactWeight::InOpening && link.fact.until == Nanos(0);
+}
 
 const Remedy* best_remedy(const WhyAnswer& answer) {
   return !answer.remedies.empty() && answer.remedies.front().helps() ? &answer.remedies.front()
@@ -233,6 +232,12 @@ std::string to_text(const WhyAnswer& answer) {
     out += text("    {} {}\n", one.setting, joined(remedy_lines(one), "\n      "));
     if (one.helps()) out += text("      Replayed from step {}: {}\n", one.step, one.command);
   }
+  return out;
+}
+
+std::string margins_text(const WhyAnswer& answer) {
+  std::string out;
+  for (const Margin& one : answer.margins) out += text("  {}\n", margin_text(one));
   return out;
 }
 

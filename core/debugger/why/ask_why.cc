@@ -9,9 +9,10 @@
 #include "base/text.h"
 #include "narration/invariant_text.h"
 #include "sim/invariants/member_names.h"
-#include "why/answer_chain.h"
+#include "why/flaw_search.h"
 #include "why/function_failure.h"
 #include "why/program_failure.h"
+#include "why/violation_facts.h"
 #include "why/why_job.h"
 
 namespace orrery::explain {
@@ -57,37 +58,13 @@ std::optional<FoundViolation> named(const ViolationsSoFar& all, std::string_view
   return std::nullopt;
 }
 
-// The links that lead to the step at which it happened, without that step.
-std::vector<WhyLink> links_before(sim::Timeline timeline, const WhyQuestion& question) {
-  std::vector<WhyLink> out;
-  if (invariant_in(question.topic) == kPanicInvariant && timeline.jump(question.position)) {
-    const auto panic = question_about(timeline, PanicTopic{});
-    if (panic) out = panic->found.links;
-  }
-  if (out.empty()) out = untested_answer(timeline, question).links;
-  if (!out.empty()) out.pop_back();
-  return out;
-}
-
 WhyQuestion question_of(sim::Timeline timeline, FoundViolation violation) {
   violation.what.about.members =
       invariants::members_of(violation.what, timeline.world_at(violation.step));
-  const std::string& name = violation.what.invariant;
-  const bool is_panic = name == kPanicInvariant;
-  WhyQuestion out{.topic = ViolationTopic{name},
-                  .outcome = ViolationOutcome{violation.what.sentence, violation.is_of_state},
-                  .text = violation_question(violation.what),
-                  .about = is_panic ? text("the panic of {}", panic_in(violation.what).member)
-                                    : text("the invariant {}", narration::invariant_text(name)),
-                  .position = violation.step,
-                  .involved = violation.what.about};
-  std::vector<WhyLink> links;
-  const bool runs_etcd = timeline.config().program.empty();
-  if (runs_etcd && !violation.is_of_state) links = links_before(timeline, out);
-  links.push_back(violation_link(timeline, violation));
-  out.found = {.sentence = links.back().sentence, .links = std::move(links)};
+  WhyQuestion out = violation_subject(timeline, violation);
   if (timeline.config().function) return with_wrong_calls(timeline, violation, std::move(out));
-  return runs_etcd ? out : with_handlers(timeline, violation, std::move(out));
+  return timeline.config().program.empty() ? out
+                                           : with_handlers(timeline, violation, std::move(out));
 }
 
 Result<WhyQuestion> ask_about_violation(const sim::Timeline& timeline, const std::string& name,

@@ -1,14 +1,14 @@
 #include "why/fact_choice.h"
 
 #include <algorithm>
-#include <map>
 #include <ranges>
+#include <span>
 
 #include "base/text.h"
+#include "narration/key_and_entry_format.h"
 #include "narration/list_format.h"
-#include "replay/scenario_replays.h"
 #include "sim/world_lookups.h"
-#include "why/question/fact_kinds.h"
+#include "why/question/slice.h"
 #include "why/step_link.h"
 
 namespace orrery::explain {
@@ -22,79 +22,16 @@ int rank_of_fact(const WhyLink& link) {
   if (link.weight == FactWeight::Detail) return 0;
   if (link.role == LinkRole::FaultyLine || link.role == LinkRole::Mistake) return 8;
   if (link.is_tested() && link.role == LinkRole::Trigger) return 7;
+  if (link.role == LinkRole::Violation || link.role == LinkRole::Harm) return 6;
   // Of a state, the opening has said all. The one that decided keeps its row, which leads to its view.
   const bool is_told =
       link.is_of_state && link.fact.until == Nanos(0) && link.role != LinkRole::Rule;
   if (link.weight == FactWeight::InOpening) return is_told ? 1 : 6;
-  if (link.role == LinkRole::Trigger) return 5;
+  if (link.role == LinkRole::Trigger || (link.is_tested() && link.role != LinkRole::Setup))
+    return 5;
   if (link.weight == FactWeight::Deciding) return 4;
   // The request that the facts are about, and the end of a fault, say more than a step on the way.
   return link.group == FactGroup::Repair || link.group == FactGroup::Sent ? 3 : 2;
-}
-
-void change_kind(WhyLink& link, KindName kind) {
-  link.fact.id.kind = kind.row().name;
-  link.sentence = as_sentence(narration::fill_pattern(kind.row().text, link.fact));
-  link.label = narration::fill_pattern(kind.row().label, link.fact);
-}
-
-// Beside a headline, the cluster shows who leads and which links remain cut. A row has to stand alone.
-void widen_step_fact(sim::Timeline& timeline, WhyLink& link) {
-  const std::string_view kind = link.fact.id.kind;
-  if (kind == "mended-all") change_kind(link, "partition-over");
-  if (kind != "crash-keeps-log" && kind != "process-pauses") return;
-  if (sim::leader_number(timeline.world_at(link.step - 1)) != link.fact.at.no) return;
-  change_kind(link,
-              kind == "process-pauses" ? KindName("leader-paused") : KindName("leader-crashed"));
-}
-
-void widen_step_facts(sim::Timeline& timeline, std::vector<WhyLink>& facts) {
-  for (WhyLink& link : facts) widen_step_fact(timeline, link);
-  for (WhyLink& link : facts) {
-    const auto says_so = [&](const WhyLink& one) {
-      return one.step == link.step && one.fact.id.kind == "leader-crashed";
-    };
-    if (link.fact.id.kind == "leader-stopped" && std::ranges::any_of(facts, says_so))
-      link.weight = FactWeight::Detail;
-  }
-}
-
-// A restore replaces every disk, and its last step names only one.
-void name_replaced_disks(const sim::Timeline& timeline, const Intervention& fault, WhyLink& link) {
-  std::vector<std::string> members;
-  for (const std::size_t step : fault.steps) {
-    const sim::Action action = timeline.action_before(step);
-    if (const auto* install = get_if<sim::Install>(&action))
-      members.push_back(text("n{}", install->member));
-  }
-  if (members.size() < 2) return;
-  link.fact.operands = {{"members", narration::format_list(members)}};
-  change_kind(link, "disks-replaced");
-}
-
-// Returns the fact of a fault or command that a replay has shown to be needed.
-WhyLink& add_tested_fact(sim::Timeline& timeline, std::vector<WhyLink>& facts,
-                         const TestedTrigger& trigger) {
-  const auto is_its = [&](const WhyLink& one) {
-    return trigger.what.has_step(one.step) && one.role <= LinkRole::Trigger;
-  };
-  auto found = std::ranges::find_if(facts | std::views::reverse, is_its);
-  if (found == facts.rend()) {
-    WhyLink link = link_of_step(timeline, trigger.what.steps.back(),
-                                trigger.what.is_fault ? LinkRole::Trigger : LinkRole::Setup);
-    facts.push_back(std::move(link));
-    found = facts.rbegin();
-  }
-  // One line can degrade more links than those that the slice met.
-  if (std::string links = degraded_links_sentence(timeline, trigger.what); !links.empty()) {
-    found->fact.id.kind = "links";
-    found->fact.operands = {{"links", links}};
-    found->sentence = std::move(links);
-  }
-  name_replaced_disks(timeline, trigger.what, *found);
-  found->test = trigger.test;
-  found->weight = std::max(found->weight, FactWeight::Deciding);
-  return *found;
 }
 
 // A fault lasts until the last step of its repair. Returns that step, or 0.
@@ -109,59 +46,205 @@ std::size_t repair_of(const sim::Timeline& timeline, const Intervention& fault) 
   return out;
 }
 
-void add_needed_faults(sim::Timeline& timeline, std::vector<WhyLink>& facts,
-                       const std::vector<TestedTrigger>& faults, std::size_t end) {
-  std::size_t count = 0;
-  for (const TestedTrigger& one : faults | std::views::reverse) {
-    WhyLink& link = add_tested_fact(timeline, facts, one);
-    const std::size_t repair = repair_of(timeline, one.what);
+// Adds what the replays have shown to be needed, and drops the faults that they have cleared.
+class TestedFacts {
+ public:
+  TestedFacts(const sim::Timeline& timeline, std::vector<WhyLink>& facts,
+              const CauseFindings& findings)
+      : slice_(timeline, StepTopic{}), facts_(facts), findings_(findings) {}
+
+  // `end` is the step of the outcome.
+  void add(std::size_t end) {
+    drop_cleared();
+    std::size_t count = 0;
+    for (const TestedTrigger& one : findings_.faults.triggers | std::views::reverse) {
+      // The steps of a student's own handlers need the room.
+      const std::size_t limit =
+          slice_.run().config().program.empty() ? kMaxFaultFacts : kMaxFaultFacts / 2;
+      add_fault(one, ++count <= limit, end);
+    }
+    add_commands();
+    if (findings_.faulty) add_faulty_line(*findings_.faulty, end);
+  }
+
+ private:
+  bool has_fact_at(std::size_t step) const {
+    return std::ranges::contains(facts_, step, &WhyLink::step);
+  }
+
+  WhyLink* fact_of(const Intervention& what) {
+    const auto found = std::ranges::find_if(facts_ | std::views::reverse, [&](const WhyLink& one) {
+      return what.has_step(one.step) && one.role <= LinkRole::Trigger;
+    });
+    return found == facts_.rend() ? nullptr : &*found;
+  }
+
+  void drop_facts_of(const Intervention& what) {
+    std::erase_if(facts_, [&](const WhyLink& one) {
+      return what.has_step(one.step) && one.role <= LinkRole::Trigger;
+    });
+  }
+
+  void drop_cleared() {
+    const auto is_among = [](const WhyLink& one, const std::vector<Intervention>& some) {
+      return std::ranges::any_of(some,
+                                 [&](const Intervention& what) { return what.has_step(one.step); });
+    };
+    std::erase_if(facts_, [&](const WhyLink& one) {
+      return (one.role == LinkRole::Trigger && is_among(one, findings_.faults.non_causes)) ||
+             (one.role <= LinkRole::Trigger && is_among(one, findings_.commands.non_causes));
+    });
+  }
+
+  void add_fault(const TestedTrigger& one, bool is_row, std::size_t end) {
+    // The slice may have met the same line at any of its steps.
+    const WhyLink* known = fact_of(one.what);
+    const bool is_request = known != nullptr && known->fact.id.kind == "sent";
+    WhyLink link =
+        is_request ? *known : slice_.add_narrated(one.what.steps.back(), LinkRole::Trigger).link;
+    drop_facts_of(one.what);
+    const std::size_t repair = repair_of(slice_.run(), one.what);
+    link.role = LinkRole::Trigger;
+    link.test = one.test;
     link.group = FactGroup::Fault;
-    if (++count > kMaxFaultFacts) link.weight = FactWeight::Detail;
-    link.fact.until = timeline.world_at(repair != 0 ? repair : branch_length(timeline)).now();
+    link.weight = is_row ? FactWeight::Deciding : FactWeight::Detail;
+    link.fact.until = slice_.world_at(repair != 0 ? repair : branch_length(slice_.run())).now();
     link.fact.is_ongoing = repair == 0;
     if (!one.what.line.text.empty()) link.fact.operands.emplace_back("command", one.what.line.text);
-    // The slice may have the same line once more, for other links.
-    const std::size_t kept = link.step;
-    const server::Address place = link.fact.at;
-    std::erase_if(facts, [&](const WhyLink& other) {
-      return other.group == FactGroup::Fault && other.step != kept && one.what.has_step(other.step);
+    const server::Address place = facts_.emplace_back(std::move(link)).fact.at;
+    if (repair == 0 || repair >= end) return;
+    // A student's program handles its start in the next step.
+    if (!slice_.run().config().program.empty() && (has_fact_at(repair) || has_fact_at(repair + 1)))
+      return;
+    std::erase_if(facts_, [&](const WhyLink& other) {
+      return other.step == repair && other.role == LinkRole::Trigger && !other.is_tested();
     });
-    if (repair == 0 || repair >= end) continue;
-    facts.push_back(link_of_step(timeline, repair, LinkRole::Spread));
-    facts.back().group = FactGroup::Repair;
+    WhyLink& ending = facts_.emplace_back(slice_.add_narrated(repair).link);
+    ending.group = FactGroup::Repair;
+    if (!is_row) ending.weight = FactWeight::Detail;
     // Which link a heal mends last is chance.
-    if (facts.back().fact.id.kind == "mended-all") facts.back().fact.at = place;
+    if (ending.fact.id.kind == "partition-over") ending.fact.at = place;
   }
+
+  // One fact for several commands, at the last of them.
+  WhyLink& add_ran(std::span<const TestedTrigger* const> some) {
+    constexpr std::size_t kMaxNamed = 5;
+    const Intervention& last = some.back()->what;
+    const sim::Action action = slice_.run().action_before(last.steps.back());
+    std::vector<std::string> names;
+    std::vector<std::uint32_t> clients;
+    for (const TestedTrigger* one : some) {
+      names.push_back(one->what.name);
+      const sim::Action own = slice_.run().action_before(one->what.step());
+      clients.push_back(holds_alternative<sim::Submit>(own) ? get<sim::Submit>(own).client : 0);
+    }
+    if (names.size() > kMaxNamed) {
+      names.erase(names.begin(), names.end() - (kMaxNamed - 1));
+      names.insert(names.begin(), text("{} earlier commands", some.size() - names.size()));
+    }
+    const bool has_one_client =
+        clients.back() != 0 && std::ranges::count(clients, clients.back()) == std::ssize(clients);
+    WhyLink& out = facts_.emplace_back(
+        some.size() == 1 && !has_one_client
+            ? slice_.add_narrated(last.steps.back(), LinkRole::Setup).link
+            : slice_
+                  .add(has_one_client ? KindName("ran") : KindName("several-ran"),
+                       last.steps.back(), {server::client_address(clients.back())},
+                       {{"commands", narration::format_list(names)}})
+                  .link);
+    if (const auto* call = sim::submitted<client::BeginCall>(action);
+        call != nullptr && some.size() == 1 && last.steps.size() == 1)
+      out.label = narration::request_label(slice_.world_at(out.step), call->request);
+    if (const auto* watch = sim::submitted<client::BeginWatch>(action);
+        watch != nullptr && some.size() == 1)
+      out.label = narration::cut("watch " + narration::shown_key(watch->request.key));
+    return out;
+  }
+
+  static void mark_as_needed(WhyLink& link, const TestedTrigger& one) {
+    link.test = one.test;
+    link.weight = std::max(link.weight, FactWeight::Deciding);
+  }
+
+  // Without a fault, the last command before the damage is the trigger. Those after it only reveal the damage.
+  void add_commands() {
+    const std::vector<TestedTrigger>& all = findings_.commands.triggers;
+    if (all.empty()) return;
+    const std::size_t damage = findings_.faulty ? findings_.faulty->link.step : SIZE_MAX;
+    const auto later = std::ranges::find_if(
+        all, [&](const TestedTrigger& one) { return one.what.step() > damage; });
+    const TestedTrigger& main = *std::prev(later == all.begin() ? all.end() : later);
+    std::vector<const TestedTrigger*> before;
+    std::vector<const TestedTrigger*> after;
+    for (const TestedTrigger& one : all) {
+      // A violation can take many commands, so they share their rows.
+      if (!findings_.violations.empty()) drop_facts_of(one.what);
+      const bool is_trigger = &one == &main && findings_.faults.triggers.empty();
+      WhyLink* known = fact_of(one.what);
+      if (known == nullptr && is_trigger) known = &add_ran(std::array{&one});
+      if (known == nullptr) {
+        (&one <= &main ? before : after).push_back(&one);
+        continue;
+      }
+      mark_as_needed(*known, one);
+      if (is_trigger) known->role = LinkRole::Trigger;
+    }
+    if (!before.empty()) mark_as_needed(add_ran(before), *before.back());
+    if (!after.empty()) add_ran(after).test = after.back()->test;
+  }
+
+  // If its fact is the state that differs, another one says what the step does.
+  void add_faulty_line(const FaultyExecution& faulty, std::size_t end) {
+    WhyLink link = faulty.link;
+    link.test = text("With the fix from here on, {}.", findings_.with_fix);
+    link.group = FactGroup::FaultyLine;
+    // A line that the run has not reached yet has no step.
+    if (link.step == 0) {
+      facts_.push_back(std::move(link));
+      return;
+    }
+    WhyLink own = slice_.add_narrated(link.step).link;
+    const auto is_own = [&](const WhyLink& one) {
+      return one.step == own.step && one.fact.id.kind == own.fact.id.kind;
+    };
+    if (is_own(link)) {
+      std::erase_if(facts_, [&](const WhyLink& one) { return is_own(one) && !one.is_tested(); });
+    } else if (faulty.difference && link.step != end && std::ranges::none_of(facts_, is_own)) {
+      facts_.push_back(std::move(own));
+    }
+    facts_.push_back(std::move(link));
+  }
+
+  Slice slice_;
+  std::vector<WhyLink>& facts_;    // not state
+  const CauseFindings& findings_;  // not state
+};
+
+// Within a step, the fault or request comes first, and a faulty line follows what the step does.
+int place_in_step(const WhyLink& one) {
+  if (one.role <= LinkRole::Trigger) return 0;
+  if (one.role == LinkRole::Violation || one.role == LinkRole::Harm) return 3;
+  return one.role == LinkRole::FaultyLine ? 2 : 1;
 }
 
 }  // namespace
 
-void choose_facts(sim::Timeline& timeline, WhyAnswer& answer, const CauseFindings& findings) {
-  std::vector<WhyLink> facts = answer.question.found.links;
+void choose_facts(sim::Timeline& timeline, WhyAnswer& answer, std::vector<WhyLink> facts,
+                  const CauseFindings& findings) {
   if (facts.empty()) return;
   WhyLink outcome = std::move(facts.back());
   facts.pop_back();
-  std::erase_if(facts, [&](const WhyLink& one) {
-    return one.role == LinkRole::Trigger &&
-           std::ranges::any_of(findings.faults.non_causes, [&](const Intervention& cleared) {
-             return cleared.has_step(one.step);
-           });
-  });
-  add_needed_faults(timeline, facts, findings.faults.triggers, outcome.step);
-  for (const TestedTrigger& one : findings.commands.triggers) {
-    WhyLink& link = add_tested_fact(timeline, facts, one);
-    if (findings.faults.triggers.empty() && &one == &findings.commands.triggers.back())
-      link.role = LinkRole::Trigger;
+  TestedFacts(timeline, facts, findings).add(outcome.step);
+  // The fact of a crash says that its member was the leader.
+  for (WhyLink& one : facts) {
+    const auto is_its_crash = [&](const WhyLink& other) {
+      return other.step == one.step && other.fact.id.kind == "leader-crashed";
+    };
+    if (one.fact.id.kind == "leader-stopped" && std::ranges::any_of(facts, is_its_crash))
+      one.weight = FactWeight::Detail;
   }
-  if (findings.faulty) {
-    WhyLink& link = facts.emplace_back(findings.faulty->link);
-    link.test = text("With the fix from here on, {}.", findings.with_fix);
-    link.group = FactGroup::FaultyLine;
-  }
-  widen_step_facts(timeline, facts);
-  std::ranges::stable_sort(facts, {}, [](const WhyLink& one) {
-    return std::pair(one.step, one.role > LinkRole::FaultyLine);
-  });
+  std::ranges::stable_sort(
+      facts, {}, [](const WhyLink& one) { return std::pair(one.step, place_in_step(one)); });
   answer.details.clear();
   while (!facts.empty()) {
     const auto lightest = std::ranges::min_element(facts, {}, rank_of_fact);
@@ -175,23 +258,6 @@ void choose_facts(sim::Timeline& timeline, WhyAnswer& answer, const CauseFinding
                std::move(outcome));
   answer.links = std::move(facts);
   for (WhyLink& link : answer.links) complete_link(timeline, link);
-}
-
-void identify_facts(WhyAnswer& answer, const ScenarioReplays* scenario) {
-  std::vector<WhyLink*> all;
-  for (std::vector<WhyLink>* some : {&answer.links, &answer.details}) {
-    for (WhyLink& link : *some) all.push_back(&link);
-  }
-  std::ranges::stable_sort(all, {}, &WhyLink::step);
-  std::map<std::tuple<std::string, std::string_view, std::string>, std::uint32_t> counts;
-  const auto lines = scenario == nullptr ? std::span<const ReplayedLine>() : scenario->lines();
-  for (WhyLink* link : all) {
-    narration::FactId& id = link->fact.id;
-    const auto line = std::ranges::find_if(
-        lines, [&](const ReplayedLine& one) { return one.steps.has(link->step); });
-    if (line != lines.end()) id.line = line->row.label;
-    id.occurrence = ++counts[{id.line, id.kind, id.subject}];
-  }
 }
 
 }  // namespace orrery::explain

@@ -1,15 +1,16 @@
-// Chooses the facts of an answer about a thing. The slice has found them, and the replays say which faults stay.
+// Chooses the facts of an answer. A slice has found them, and the replays say which faults and commands stay.
 #pragma once
 
-#include "why/answer_chain.h"
+#include <vector>
+
+#include "why/answer.h"
+#include "why/cause_findings.h"
 
 namespace orrery::explain {
 
-class ScenarioReplays;
-
-// Fills the answer's links with the weightiest facts of its question, and its details with the others.
-void choose_facts(sim::Timeline& timeline, WhyAnswer& answer, const CauseFindings& findings);
-// Completes the identity of each fact. `scenario` may be null.
-void identify_facts(WhyAnswer& answer, const ScenarioReplays* scenario);
+// Fills the answer's links with the weightiest of the facts, and its details with the others. The last of `facts` is
+// the outcome.
+void choose_facts(sim::Timeline& timeline, WhyAnswer& answer, std::vector<WhyLink> facts,
+                  const CauseFindings& findings);
 
 }  // namespace orrery::explain

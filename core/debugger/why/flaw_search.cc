@@ -9,7 +9,7 @@
 #include "base/assert.h"
 #include "base/switches/bugs.h"
 #include "base/text.h"
-#include "compat/safety_rule_table.h"
+#include "compat/bug_switches.h"
 #include "narration/condition_text.h"
 #include "replay/intervention.h"
 #include "sim/invariants/run_invariants.h"
@@ -45,9 +45,22 @@ sim::World with_fixes(sim::World world, const std::vector<Flaw>& flaws) {
   return world;
 }
 
+struct MadeDifference {
+  StateDifference state;
+  narration::WordedFact fact;
+};
+
+// The link gets this fact in place of its step's own.
+void give_fact(WhyLink& link, std::uint32_t member, const narration::WordedFact& fact) {
+  link.sentence = narration::sentence_about(member, fact);
+  link.fact.id.kind = fact.kind;
+  link.fact.at = server::member_address(member);
+  link.fact.operands = fact.operands;
+}
+
 // Both worlds get the fix, one before the step and one after it, so that the switch itself is no difference.
-std::optional<StateDifference> difference_made(const sim::World& before, const sim::Action& action,
-                                               const std::vector<Flaw>& flaws) {
+std::optional<MadeDifference> difference_made(const sim::World& before, const sim::Action& action,
+                                              const std::vector<Flaw>& flaws) {
   const sim::World fixed_before = with_fixes(before, flaws);
   const auto fixed = after_action(fixed_before, without_flaws(action, flaws));
   const sim::World here = with_fixes(after_action(before, action).value_or(before), flaws);
@@ -55,9 +68,11 @@ std::optional<StateDifference> difference_made(const sim::World& before, const s
   auto found = find_state_difference(here, fixed.value_or(fixed_before));
   if (!found) return std::nullopt;
   found->panel = panel_for(found->path);
-  found->sentence =
-      fixed ? difference_clause(*found) + "." : "With the fix, this step has to wait.";
-  return found;
+  const narration::WordedFact fact =
+      fixed ? difference_fact(*found, before)
+            : narration::WordedFact{kVagueDifference, "with the fix, this step has to wait"};
+  found->sentence = narration::sentence_about(found->member, fact);
+  return MadeDifference{*std::move(found), fact};
 }
 
 // A step can execute a bug's line many times, such as once for each record. This finds one that matters.
@@ -92,7 +107,6 @@ bool describes_rule(const sim::World& before, const sim::Action& action,
     out.link.file = guard.file;
     out.link.line = guard.line;
     out.link.values = narration::operands_text(guard, " = ");
-    out.link.sentence += text(" The rule \"{}\" is off.", server::row_of(flaw.rule()).title);
     return true;
   }
   return false;
@@ -117,12 +131,7 @@ bool describes_bug(const sim::World& before, const sim::Action& action,
   out.link.file = std::move(execution->file);
   out.link.line = execution->line;
   out.link.values = std::move(execution->values);
-  // A bug's description begins with what its line does, and goes on to the effects, which the replays must show.
-  const std::string_view description =
-      server::row_of(described_bug(execution->bug, action)).sentence;
-  out.description = description;
-  out.link.sentence +=
-      " " + as_sentence(std::string(description.substr(0, description.find(". "))));
+  out.description = server::row_of(described_bug(execution->bug, action)).sentence;
   return true;
 }
 
@@ -216,10 +225,12 @@ FaultyExecution describe_execution(const ReplaySource& source, const RunChange& 
   const std::vector<std::size_t> steps = executions_until(source, fix.fixed, fix.fixed_from);
   FaultyExecution out;
   std::size_t step = fix.fixed_from;
+  std::optional<MadeDifference> made;
   for (const std::size_t earlier : steps | std::views::reverse | std::views::take(kMaxLookBack)) {
-    out.difference =
+    made =
         difference_made(timeline.world_at(earlier - 1), timeline.action_before(earlier), fix.fixed);
-    if (!out.difference) continue;
+    if (!made) continue;
+    out.difference = made->state;
     step = out.difference->step = earlier;
     break;
   }
@@ -232,10 +243,11 @@ FaultyExecution describe_execution(const ReplaySource& source, const RunChange& 
     describes_rule(before, action, fix.fixed, out);
   out.link.label = "faulty line";
   if (std::string panel = panel_for(out.link.file); !panel.empty()) out.link.panel = panel;
-  if (!out.difference) return out;
+  if (!made || !out.difference) return out;
   if (out.difference->panel.empty()) out.difference->panel = out.link.panel;
   out.link.panel = out.difference->panel;
-  out.link.sentence += " " + out.difference->sentence;
+  if (made->state.member != 0 && made->fact.kind != kVagueDifference)
+    give_fact(out.link, made->state.member, made->fact);
   return out;
 }
 
@@ -257,9 +269,13 @@ std::optional<FaultyExecution> find_coming_execution(sim::Timeline timeline, std
   if (steps == ahead.executions().end() || steps->second.back() <= position) return std::nullopt;
   const std::size_t step = *std::ranges::upper_bound(steps->second, position);
   FaultyExecution out = describe_execution(ahead, {.fixed = {*helpful}, .fixed_from = step});
-  out.link.sentence =
-      text("If the run goes on for {} more steps: {}", step - position, out.link.sentence);
-  out.link.step = position;
+  give_fact(out.link, out.link.fact.at.no,
+            {"line-ahead",
+             "if the run goes on for {steps:more step}, {n} reaches the faulty line",
+             {{"steps", step - position}}});
+  out.link.step = out.link.fact.step = out.link.fact.last_step = position;
+  out.link.fact.time = timeline.world_at(position).now();
+  out.link.is_of_state = true;
   out.difference.reset();
   return out;
 }

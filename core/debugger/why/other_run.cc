@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "narration/plain_names.h"
 #include "replay/result_check.h"
 #include "sim/world_lookups.h"
 #include "trace/backward_search.h"
 #include "trace/lease_names.h"
+#include "why/member_roles.h"
 
 namespace orrery::explain {
 namespace {
@@ -116,8 +116,7 @@ void StoryBuilder::find_facts(const sim::World& world, const WhyAnswer& answer) 
   }
   if (auto question = question_about(timeline_, *topic))
     story_.other_facts = std::move(question->found.links);
-  for (WhyLink& one : story_.other_facts)
-    one.sentence = narration::with_plain_names(std::move(one.sentence), timeline_.world());
+  story_.other_roles = roles_around(timeline_, story_.other_facts);
 }
 
 Story StoryBuilder::story_for(sim::Timeline& timeline, const WhyAnswer& answer) {

@@ -220,6 +220,7 @@ WhyQuestion with_handlers(sim::Timeline& timeline, const FoundViolation& failure
     question.found.sentence +=
         " Orrery guessed which of your fields are the log and the commit index.";
   }
+  for (WhyLink& link : links) link.weight = FactWeight::Deciding;
   links.push_back(std::move(ending));
   question.found.links = std::move(links);
   return question;

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/text.h"
+#include "narration/plain_names.h"
 
 namespace orrery::explain {
 namespace {
@@ -122,25 +123,32 @@ std::string state_name(std::string_view path) {
   return field_name(path).value_or(text("{} in the {}", last_field(path), component_name(path)));
 }
 
-std::string difference_clause(const StateDifference& difference) {
-  if (difference.member == 0) return "With the fix, other messages are in flight";
-  const std::optional<std::string> field = field_name(difference.path);
-  const std::string name = field.value_or(std::string(component_name(difference.path)));
-  const std::uint32_t no = difference.member;
-  if (field) {
+narration::WordedFact difference_fact(const StateDifference& difference, const sim::World& world) {
+  if (difference.member == 0)
+    return {"fix-changes-messages", "with the fix, other messages are in flight"};
+  if (const std::optional<std::string> field = field_name(difference.path)) {
+    const narration::Operand state{"state", narration::with_plain_names(*field, world)};
     const auto shown = [&](const std::string& value) {
       if (difference.path.contains(".error") && !is_nothing(value)) return text("\"{}\"", value);
-      return difference.path.ends_with(".vote") && value == "0" ? std::string("none") : value;
+      return difference.path.ends_with(".vote") && value == "0"
+                 ? std::string("none")
+                 : narration::with_plain_names(value, world);
     };
     if (is_readable(difference.here) && is_readable(difference.with_fix)) {
-      return text("n{}'s {} is {}; with the fix it is {}", no, name, shown(difference.here),
-                  shown(difference.with_fix));
+      return {"fix-changes",
+              "{n}'s {state} is {here}; with the fix it is {there}",
+              {state, {"here", shown(difference.here)}, {"there", shown(difference.with_fix)}}};
     }
     if (is_nothing(difference.here))
-      return text("n{} has no {}; with the fix it has one", no, name);
-    if (is_nothing(difference.with_fix)) return text("With the fix, n{} has no {}", no, name);
+      return {"fix-adds", "{n} has no {state}; with the fix it has one", {state}};
+    if (is_nothing(difference.with_fix))
+      return {"fix-removes", "with the fix, {n} has no {state}", {state}};
   }
-  return text("With the fix, n{}'s {} is different after this step", no, name);
+  const std::string part =
+      field_name(difference.path).value_or(std::string(component_name(difference.path)));
+  return {kVagueDifference,
+          "with the fix, {n}'s {state} is different after this step",
+          {{"state", narration::with_plain_names(part, world)}}};
 }
 
 }  // namespace orrery::explain

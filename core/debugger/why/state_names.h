@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "narration/worded_fact.h"
 #include "why/answer.h"
 
 namespace orrery::explain {
@@ -12,8 +13,11 @@ namespace orrery::explain {
 // "stores_hash in the compaction".
 std::string state_name(std::string_view path);
 
-// "n1's key index entry for k1 is missing; with the fix it is {7 deleted}". Values that only the code explains are left
-// out: "With the fix, n1's apply loop is different after this step".
-std::string difference_clause(const StateDifference& difference);
+// The kind of a difference whose values only the code could explain.
+inline constexpr std::string_view kVagueDifference = "fix-changes-part";
+
+// "n1's key index entry for k1 is missing; with the fix it is {7 deleted}".
+// `world` has the names of members and leases.
+narration::WordedFact difference_fact(const StateDifference& difference, const sim::World& world);
 
 }  // namespace orrery::explain

@@ -8,18 +8,17 @@
 
 #include "base/text.h"
 #include "narration/invariant_text.h"
+#include "narration/plain_names.h"
 #include "replay/margin_search.h"
 #include "replay/scenario_replays.h"
 #include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
-#include "why/answer_chain.h"
+#include "why/answer_parts.h"
 #include "why/counterfactual_of_replay.h"
-#include "why/fact_choice.h"
 #include "why/other_run.h"
 #include "why/question/world_facts.h"
 #include "why/remedy_search.h"
-#include "why/step_link.h"
-#include "why/visible_effect.h"
+#include "why/violation_facts.h"
 
 namespace orrery::explain {
 
@@ -112,7 +111,7 @@ struct WhyJob::Work {
   Work(sim::Timeline run, WhyQuestion question, WhyOptions given)
       : timeline(std::move(run)),
         options(std::move(given)),
-        answer(untested_chain(timeline, std::move(question))) {}
+        answer(answer_without_tests(timeline, std::move(question))) {}
 
   void begin();
   void advance(std::size_t steps);
@@ -155,7 +154,6 @@ struct WhyJob::Work {
 };
 
 void WhyJob::Work::begin() {
-  identify_facts(answer, options.scenario.get());
   const WhyQuestion& question = answer.question;
   const bool is_testable = !holds_alternative<NoOutcome>(question.outcome) && !answer.links.empty();
   const auto obstacle = replay_obstacle(timeline.config(), options);
@@ -260,8 +258,7 @@ void WhyJob::Work::enter(JobStage next) {
     if (one.is_decisive) causes.push_back(one.what);
   }
   margins.emplace(*source, trials->goal(), std::move(causes));
-  answer = tested_chain(timeline, std::move(answer), findings);
-  identify_facts(answer, options.scenario.get());
+  add_findings(timeline, answer, findings);
   for (StoryBuilder& one : other_runs) answer.stories.push_back(one.story_for(timeline, answer));
   answer.with_fix = std::move(with_fix);
   if (remedies) answer.remedies = remedies->remedies();
@@ -293,8 +290,16 @@ std::size_t WhyJob::Work::end_of_causes() {
 void WhyJob::Work::list_interventions() {
   const std::vector<Intervention> all =
       interventions_of(timeline, end_of_causes(), options.scenario.get());
-  for (Intervention& one : with_series_merged(timeline, all, suspects()))
+  const sim::World first = source->world_at(0);
+  for (Intervention& one : with_series_merged(timeline, all, suspects())) {
+    // A command's line has the IDs of the members and leases that the user named. A member that was replaced had its
+    // ID only at the start.
+    if (!one.is_fault) {
+      one.name = narration::with_plain_names(
+          narration::with_plain_names(std::move(one.name), source->at_end().world()), first);
+    }
     (one.is_fault ? faults : commands).push_back(std::move(one));
+  }
 }
 
 std::vector<std::size_t> WhyJob::Work::suspects() const {
@@ -375,25 +380,18 @@ void WhyJob::Work::find_line(const RunChange& helpful) {
 
 void WhyJob::Work::find_effect() {
   const WhyLink& faulty = findings.faulty->link;
-  // A step can both reject an entry and violate the invariant. A panic needs no second link.
+  // A step can both reject an entry and violate the invariant. A panic needs no second fact.
   const FoundViolation& last = findings.violations.back();
-  const std::size_t end = last.what.invariant == kPanicInvariant ? last.step : last.step + 1;
-  findings.effect = first_visible_effect(timeline, faulty, *with_fix, end);
-  if (!findings.effect && end > last.step && !last.is_of_state && last.step > faulty.step + 1)
-    findings.effect = rejection_at(timeline, last.step);
-  if (!findings.effect) return;
-  // A violation on the way has no link of its own, but often gives the reason.
-  for (const FoundViolation& one : std::views::reverse(source->at_end().found())) {
+  findings.effect_step = first_lasting_difference(timeline, faulty, *with_fix,
+                                                  last.step + (findings.ends_in_panic() ? 0 : 1));
+  for (const FoundViolation& one : source->at_end().found()) {
     const auto is_it = [&](const FoundViolation& other) {
       return other.what.invariant == one.what.invariant;
     };
-    if (one.step <= faulty.step || one.step >= findings.effect->step) continue;
-    if (std::ranges::any_of(findings.violations, is_it) ||
-        std::ranges::any_of(findings.other_violations, is_it))
-      continue;
-    findings.effect->sentence +=
-        text(" Before that, at step {}: {}", one.step, as_sentence(one.what.sentence));
-    return;
+    if (one.step > faulty.step && one.step < last.step &&
+        std::ranges::none_of(findings.violations, is_it) &&
+        std::ranges::none_of(findings.other_violations, is_it))
+      findings.on_the_way.push_back(one);
   }
 }
 

@@ -395,7 +395,7 @@ Result<std::string> Repl::output_of(const script::ShellCommand& one) {
   if (!allowed) return fail(allowed.error());
   if (*allowed == Gate::Handled) return std::string();
   const auto unsent = command ? outcome_if_unsent(one) : echo_of(one);
-  script::Outcome outcome = redirected(unsent ? *unsent : execute(**command), one);
+  script::Outcome outcome = redirected(unsent ? *unsent : execute(**command, false), one);
   if (!unsent) print_executed(**command);
   if (outcome.error) return fail(*outcome.error);
   exit_status_ = outcome.exit_status;
@@ -444,7 +444,9 @@ bool Repl::take_command(const script::ShellCommand& command) {
     return true;
   }
   const auto refusal = outcome_if_unsent(command);
-  const script::Outcome outcome = redirected(refusal ? *refusal : execute(**own), command);
+  const bool is_shown = command.filters.empty() && command.output != script::Destination::Nowhere;
+  const script::Outcome outcome =
+      redirected(refusal ? *refusal : execute(**own, is_shown), command);
   exit_status_ = outcome.error ? exit_status(*outcome.error) : outcome.exit_status;
   const bool stays = show(**own, outcome);
   if (!refusal) print_executed(**own);
@@ -456,7 +458,7 @@ void Repl::print_executed(const script::Command& command) {
   if (after_) after_(command);
 }
 
-script::Outcome Repl::execute(const script::Command& command) {
+script::Outcome Repl::execute(const script::Command& command, bool prints_to_terminal) {
   ProgressLine line;
   const std::string_view work = long_work_of(command.body);
   // Ctrl-C stops a typed `save` or `load`. A closed terminal does not, since that would lose the run.
@@ -464,8 +466,23 @@ script::Outcome Repl::execute(const script::Command& command) {
     show_progress(line, work, done, all);
     return !platform::Interrupt::came() || platform::DeferredHangup::came();
   }});
+  // An answer of Why? does not wait for its margin.
+  const bool prints_early =
+      prints_to_terminal && script::arguments_of(command.body, "why") != nullptr;
+  if (prints_early) {
+    session_.interpreter().set_look_up([&] {
+      script::Outcome part;
+      part.pieces = session_.interpreter().take_printed();
+      if (!part.pieces.empty()) {
+        out(course::narrate(command.body, part, style_));
+        transcript_.output().take_printed(script::output_of(part));
+      }
+      return goes_on();
+    });
+  }
   script::Outcome outcome = session_.execute(command, script::to_text(command.body),
                                              course::raft_grader::check_requirement);
+  if (prints_early) session_.interpreter().set_look_up(goes_on);
   session_.set_progress_callback({});
   return outcome;
 }

@@ -83,7 +83,7 @@ class Repl {
   bool take_command(const script::ShellCommand& command);
   // Returns nothing if the user does not give a password that the command needs.
   std::optional<Result<script::Command>> parsed(const script::ShellCommand& command);
-  script::Outcome execute(const script::Command& command);
+  script::Outcome execute(const script::Command& command, bool prints_to_terminal);
   void print_executed(const script::Command& command);
   bool show(const script::Command& command, const script::Outcome& outcome);
   void run_listen_command(const script::Listen& command);

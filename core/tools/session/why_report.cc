@@ -9,16 +9,20 @@
 
 namespace orrery::course {
 
-Result<std::string> why_report(const SharedRun& run, const ProgressCallback& progress) {
+Result<explain::WhyAnswer> answer_of(const SharedRun& run, const ProgressCallback& progress) {
   FileSession asked = run.session();
   script::Interpreter& on = asked.interpreter();
   on.set_look_up([&] { return progress.lasts(0, 0); });
   on.set_scenario_source([&] { return scenario::replays_of(asked.scenario(), on, progress); });
-  const auto answer = script::answer_to(on, run.texts().question);
+  return script::answer_to(on, run.texts().question);
+}
+
+Result<std::string> why_report(const SharedRun& run, const ProgressCallback& progress) {
+  const auto answer = answer_of(run, progress);
   if (!answer) return fail(answer.error());
   const std::string report = explain::to_markdown(*answer);
   // A lab's script would name the rule that it hides.
-  if (on.in_lab()) return report;
+  if (run.session().interpreter().in_lab()) return report;
   return report_ending(run, progress).transform([&](const std::string& ending) {
     return text("{}\n{}", report, ending);
   });

@@ -9,7 +9,6 @@
 #include "gui/scene/why/why_view.h"
 #include "narration/key_and_entry_format.h"
 #include "replay/margin_text.h"
-#include "why/short_answer.h"
 
 namespace orrery::scene {
 namespace {
@@ -122,6 +121,16 @@ void AnswerColumn::add_offer(const explain::WhatIfOffer& offer, double left) {
   add_button({offer.question, text("why without {}", offer.step)}, Icon::Branch, left);
 }
 
+// The answer itself says what led to its outcome and to a state, and nothing in the run leads to a fault.
+void AnswerColumn::add_opener(std::size_t index, double left) {
+  const explain::WhyLink& link = answer_.links[index];
+  const bool is_event = !link.is_of_state || link.fact.until != Nanos(0);
+  const bool is_given =
+      link.group == explain::FactGroup::Fault || link.group == explain::FactGroup::Sent;
+  if (model_.chosen == index && index + 1 < answer_.links.size() && is_event && !is_given)
+    add_button({"What led to this?", text("why open {}", index + 1)}, Icon::Question, left);
+}
+
 // -- the question
 
 void AnswerColumn::add_readings() {
@@ -194,6 +203,7 @@ void AnswerColumn::add_link(std::size_t index) {
                                 link.is_tested() ? " " + tested_text(link.test) : "",
                                 is_chosen ? " (shown)" : "")),
        .view_action = text("why link {}", index + 1)});
+  add_opener(index, px(kWhyIndent));
   const bool is_first_at_step = index == 0 || answer_.links[index - 1].step != link.step;
   for (const explain::WhatIfOffer& offer : answer_.what_if) {
     if (is_first_at_step && offer.step == link.step) add_offer(offer, px(kWhyIndent));
@@ -221,12 +231,7 @@ LinkDetail AnswerColumn::detail_of(const explain::WhyLink& link, bool is_chosen)
 
 void AnswerColumn::write_link(const explain::WhyLink& link, bool is_chosen) {
   const LinkDetail detail = detail_of(link, is_chosen);
-  if (detail == LinkDetail::RunIn) {
-    const bool is_brief = detail_ == LinkDetail::Outline;
-    return write_run_in(
-        role_label(link.role),
-        is_brief ? std::string(explain::first_sentence_of(link.sentence)) : link.sentence);
-  }
+  if (detail == LinkDetail::RunIn) return write_run_in(role_label(link.role), link.sentence);
   const double right = write_at_right(
       model_.shows_details ? "step " + with_commas(link.step) : narration::time_text(link.time),
       Color::Muted, Face::Dense);

@@ -20,7 +20,7 @@ enum class LinkDetail : std::uint8_t {
   All,
   WithoutTest,
   RunIn,    // its role and its sentence share a paragraph, unless it is chosen
-  Outline,  // as RunIn, with only its first sentence; the causes fold their tests unless chosen
+  Outline,  // as RunIn, and the causes fold their tests unless chosen
 };
 
 class AnswerColumn {
@@ -44,6 +44,7 @@ class AnswerColumn {
   void add_button(const WhyButton& button, Icon icon, double left);
   void add_offer(const explain::WhatIfOffer& offer, double left);
 
+  void add_opener(std::size_t index, double left);
   void add_readings();
   void add_setting();
   void add_link(std::size_t index);

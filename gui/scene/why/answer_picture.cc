@@ -5,6 +5,7 @@
 #include <map>
 #include <numeric>
 #include <set>
+#include <span>
 #include <tuple>
 
 #include "base/text.h"
@@ -21,7 +22,7 @@ using explain::WhyLink;
 constexpr double kRunHeading = 46;
 constexpr double kLeastLane = 32;
 constexpr double kLargestLane = 96;
-constexpr double kLaneNames = 44;
+constexpr double kLaneNames = 70;
 constexpr double kFactRadius = 9;
 constexpr double kFactLabel = 15;
 
@@ -40,6 +41,7 @@ struct DrawnRun {
   const explain::StoryEvent* result = nullptr;  // not state
   std::vector<DrawnFact> facts = {};
   std::set<server::Address> parties = {};
+  std::span<const explain::MemberRole> roles = {};
 };
 
 // An invariant or a student's handler has no fact, but does have a member.
@@ -95,7 +97,7 @@ void add_drawn_fact(DrawnRun& run, const WhyLink& link, std::optional<std::size_
 
 std::vector<DrawnRun> runs_to_draw(const WhyModel& model) {
   const explain::WhyAnswer& answer = model.answer;
-  std::vector<DrawnRun> out{{.title = "This run"}};
+  std::vector<DrawnRun> out{{.title = "This run", .roles = answer.roles}};
   for (std::size_t i = 0; i < answer.links.size(); ++i) add_drawn_fact(out[0], answer.links[i], i);
   for (const WhyLink& link : answer.details) {
     if (!link.is_of_state && link.step <= answer.question.position)
@@ -104,7 +106,9 @@ std::vector<DrawnRun> runs_to_draw(const WhyModel& model) {
   if (answer.stories.empty()) return out;
   const explain::Story& story = answer.stories[model.story];
   out[0].result = &*story.rows.back().here;
-  DrawnRun other{.title = with_quotes(story.other.title), .result = &*story.rows.back().there};
+  DrawnRun other{.title = with_quotes(story.other.title),
+                 .result = &*story.rows.back().there,
+                 .roles = story.other_roles};
   for (const WhyLink& link : story.other_facts) {
     if (!link.is_of_state || link.fact.until != Nanos(0)) add_drawn_fact(other, link, {});
   }
@@ -146,6 +150,17 @@ class FactAxis {
     return found == places_.end() ? right_ : found->second;
   }
 
+  // A step that may have no fact, and so lies between two places.
+  double x_of(const explain::MemberRole& change) const {
+    const auto next = places_.lower_bound({change.time, change.step});
+    if (next == places_.end()) return right_;
+    if (next == places_.begin() || next->first == FactMoment{change.time, change.step})
+      return next->second;
+    const auto& [before, left] = *std::prev(next);
+    const auto span = static_cast<double>(next->first.time - before.time);
+    return std::lerp(left, next->second,
+                     span == 0 ? 0.5 : static_cast<double>(change.time - before.time) / span);
+  }
   const auto& places() const { return places_; }
 
  private:
@@ -199,7 +214,7 @@ class RunPainter {
     draw_heading(run);
     for (const DrawnFact& one : run.facts) draw_band(*one.link);
     for (const DrawnFact& one : run.facts) draw_timer(*one.link, run);
-    draw_lanes();
+    for (const server::Address& party : parties_) draw_lane(party, run);
     for (const DrawnFact& one : run.facts) draw_wait(*one.link);
     for (const DrawnFact& one : run.facts) draw_message(*one.link);
     for (const DrawnFact& one : run.facts) draw_mark(one);
@@ -209,6 +224,7 @@ class RunPainter {
                         one.link->fact.until);
     });
     for (const DrawnFact& one : by_weight) draw_label(*one.link);
+    for (const auto& [at, role] : role_changes_) draw_role_change(at, role);
   }
 
  private:
@@ -256,12 +272,52 @@ class RunPainter {
     }
   }
 
-  void draw_lanes() {
-    for (const server::Address& party : parties_) {
-      const double y = y_of(party);
-      picture_.text(Rect(area_.left(), y - px(9), px(kLaneNames - 12), px(18)),
-                    server::to_text(party), Color::Text, Face::LabelStrong);
-      picture_.line({area_.left() + px(kLaneNames - 12), y}, {area_.right(), y}, Color::Wire);
+  // A leader's line is strong, and that of a member which is down is dashed.
+  void draw_lane(const server::Address& party, const DrawnRun& run) {
+    const double y = y_of(party);
+    const bool is_client = party.kind == server::Address::Kind::Client;
+    Point from(area_.left() + px(kLaneNames - 12), y);
+    std::optional<std::string_view> role;
+    std::string roles = server::to_text(party);
+    const auto draw_to = [&](double x) {
+      const bool leads = role == "leader";
+      picture_.line(from, {x, y}, leads ? Color::Muted : Color::Wire, leads ? px(2.5) : 1,
+                    role == "down");
+      from = {x, y};
+    };
+    const Rect name(area_.left(), y - px(15), px(kLaneNames - 12), px(16));
+    picture_.text(name, server::to_text(party), Color::Text, Face::LabelStrong);
+    const Rect below = name.adjusted(0, px(16), 0, px(13));
+    if (is_client) picture_.text(below, "client", Color::Muted, Face::Small);
+    for (const explain::MemberRole& one : run.roles) {
+      if (is_client || one.member != party.no) continue;
+      if (role) {
+        draw_to(std::max(from.x(), axis_.x_of(one)));
+        role_changes_.emplace_back(from, one.role);
+      } else {
+        picture_.text(below, std::string(one.role), Color::Muted, Face::Small);
+      }
+      if (!one.role.empty())
+        roles += text("{} {}", role && !role->empty() ? ", then" : ":", one.role);
+      role = one.role;
+    }
+    draw_to(area_.right());
+    if (role) picture_.item({.area = name.adjusted(0, 0, 0, px(13)), .name = std::move(roles)});
+  }
+
+  // The labels of the facts come first. Without room for this one, the lane's line and tooltip have to do.
+  void draw_role_change(Point at, std::string_view role) {
+    const std::string label(role);
+    const double width = canvas_.text_width(label, Face::Small) + 2;
+    for (const double left : {at.x() + px(2), at.x() + px(kFactRadius + 2)}) {
+      for (const double top : {at.y() + px(2), at.y() - px(15)}) {
+        const Rect place(left, top, width, px(13));
+        if (place.right() > area_.right() ||
+            std::ranges::any_of(taken_, [&](const Rect& other) { return other.intersects(place); }))
+          continue;
+        taken_.push_back(place.adjusted(0, 0, px(4), 0));
+        return picture_.text(place, label, Color::Muted, Face::Small);
+      }
     }
   }
 
@@ -394,6 +450,7 @@ class RunPainter {
   std::vector<server::Address> parties_;
   std::vector<Rect> taken_;  // by marks and labels
   std::vector<Rect> arrows_;
+  std::vector<std::pair<Point, std::string_view>> role_changes_;
 };
 
 double lanes_in(const std::vector<DrawnRun>& runs) {

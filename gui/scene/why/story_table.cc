@@ -126,11 +126,12 @@ void AnswerColumn::add_story_row(const explain::Story& story, std::size_t index)
                    .name = with_quotes(text("{}: {}", story.other.title, row.there->sentence)),
                    .view_action = text("why other {}", index + 1)});
   }
+  add_opener(index, left);
   if (is_chosen) chosen_bottom_ = y_;
   if (!is_chosen && !row.is_shared) return;
   picture_.shapes.insert(picture_.shapes.begin() + first_shape,
                          {.kind = Shape::Kind::Round,
-                          .at = area,
+                          .at = Rect(0, top, canvas_.width(), y_ - top),
                           .fill = is_chosen ? Color::SelectedTint : Color::Page});
 }
 

@@ -55,6 +55,12 @@ struct WhyModel {
   const explain::Story* shown_story() const {
     return shows_details || answer.stories.empty() ? nullptr : &answer.stories[story];
   }
+  // False for a row of the story that only the other run has. requires: it is one of the answer's links
+  bool is_of_this_run(const explain::WhyLink& link) const {
+    const explain::Story* shown = shown_story();
+    return shown == nullptr ||
+           shown->rows[static_cast<std::size_t>(&link - answer.links.data())].here.has_value();
+  }
   // Null if none is chosen.
   const explain::WhyLink* chosen_link() const { return chosen ? &answer.links[*chosen] : nullptr; }
 };

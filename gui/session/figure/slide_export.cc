@@ -7,6 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/base/picture_svg.h"
+#include "gui/session/figure/answer_export.h"
 #include "gui/session/figure/figure_run.h"
 #include "gui/session/slides.h"
 #include "session/why_report.h"
@@ -100,9 +101,12 @@ Result<std::vector<ExportedFile>> export_report(const course::SharedRun& run,
   const auto ending = course::report_ending(run, progress);
   if (!ending) return fail(ending.error());
   std::string report = text("# {}\n\n", explain::markdown_text(run.texts().title));
+  const auto answer = export_answer(run, progress);
+  if (answer) report += answer->section;
   for (std::size_t i = 0; i < slides->size(); ++i) report += report_section((*slides)[i], i + 1);
   report += "## To reproduce it\n\n" + *ending;
   std::vector<ExportedFile> out = images_of(*slides);
+  if (answer) out.push_back(answer->image);
   out.insert(out.begin(), {"report.md", report});
   return out;
 }

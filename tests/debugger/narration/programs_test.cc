@@ -6,7 +6,7 @@
 
 #include "narration/narration.h"
 #include "sim/timeline.h"
-#include "why/steps/why.h"
+#include "tests/debugger/why/question/asked_step.h"
 
 namespace orrery::narration::testing {
 namespace {
@@ -56,7 +56,7 @@ TEST_F(ExternalNodeNarration, TheNarrationOfAnExternalNodesCrashAndRestartListsW
   perform(sim::Restart{.member = 1});
   EXPECT_EQ(last().text, "n1 restarts.");
   EXPECT_EQ(last().why, "On its disk: term 2, 2 numbered keys.");
-  EXPECT_EQ(why(run_, run_.position()).text,
+  EXPECT_EQ(explain::testing::why_step(run_, run_.position()).sentence,
             "The node program (an external Raft implementation) was restarted. It gets back only "
             "the state that it had saved to disk, in its `start` event.");
 }
@@ -68,7 +68,7 @@ TEST_F(ExternalNodeNarration, TheNarrationOfAnExternalNodesCrashOmitsWritesThatH
   perform(sim::Crash{.member = 1, .survivors = {}});
 
   EXPECT_EQ(last().why, "Nothing is on its disk.");
-  EXPECT_EQ(why(run_, run_.position()).text,
+  EXPECT_EQ(explain::testing::why_step(run_, run_.position()).sentence,
             "The node program (an external Raft implementation) was killed. Only the state that it "
             "had saved to disk survives.");
 }

@@ -1,11 +1,11 @@
-// Provokes every error in etcd's list that the simulator can return, and checks that the first sentence of "Why?" names
-// the fact that caused it.
+// Provokes every error in etcd's list that the simulator can return, and checks that "Why?" names the fact that
+// caused it.
 #include <algorithm>
 #include <array>
 #include <set>
 
 #include "tests/debugger/trace/traced_run.h"
-#include "why/steps/why.h"
+#include "tests/debugger/why/question/asked_step.h"
 
 namespace orrery::trace::testing {
 namespace {
@@ -37,13 +37,17 @@ constexpr auto kErrorCases = std::to_array<ErrorCase>({
     {Errc::Compacted, "put a 1\nput a 2\ncompact 3\ncompact 2",
      "revision 2, but n1 has already compacted at revision 3"},
     {Errc::Compacted, "put a 1\nput a 2\ncompact 3\nwatch a --rev=2\nrun 1s",
-     "needed revision 2, but n1 had compacted at revision 3: it asked to start there"},
+     "needed revision 2, but n1 had compacted at revision 3"},
     {Errc::Compacted,
      "watch a --window=64 --name=w1\npause w1\nrepeat 300 put a "
      "0123456789012345678901234567890123456789%\n"
      "compact 300\nresume w1\nrun 2s",
-     "compacted at revision 300: c1 stopped reading at step"},
+     "so its watcher was a victim.\nc1 starts w1 on a.\nc1 stops reading w1."},
     {Errc::FutureRev, "get a --rev=9", "revision 9, but n1's store is only at revision 1"},
+    {Errc::FutureRev, "txn if then put a 1; get a --rev=9",
+     "revision 9, but n1's store is only at"},
+    {Errc::Compacted, "put a 1\nput a 2\ncompact 3\ntxn if then get a; get a --rev=2",
+     "revision 2, but n1 has already compacted at revision 3"},
     {Errc::LeaseNotFound, "put a v --lease=7b", "n1 has no lease 7b"},
     {Errc::LeaseNotFound, "lease grant 60\nlease revoke L1\nput a v --lease=L1",
      "Lease L1 was revoked by c1"},
@@ -122,10 +126,10 @@ constexpr auto kErrorCases = std::to_array<ErrorCase>({
      "n1 counts 2 voters as connected"},
     {Errc::NotForLearner, ORRERY_ADD_LEARNER "join n4\nrun 2s\nput a v --endpoints=n4",
      "n4 is a learner"},
-    {Errc::NotLeader, "move-leader n3 --endpoints=n2", "and n2 follows n1"},
+    {Errc::NotLeader, "move-leader n3 --endpoints=n2", "the endpoint n2 was not the leader"},
     {Errc::BadLeaderTransferee, ORRERY_ADD_LEARNER "move-leader n4", "The target n4 is a learner"},
     {Errc::LeaderTransferTimeout, "crash n3\nmove-leader n3\nrun 1s",
-     "The target n3 is not running"},
+     "for n3 to take over.\nn3 crashes"},
     {Errc::ProposalDropped, "crash n3\nmove-leader n3 --client=c2 &\nrun 10ms\nput a v",
      "n1 is transferring its leadership to n3"},
     {Errc::DowngradeTargetFormat, "downgrade validate soon", "The target soon is not a version"},
@@ -136,20 +140,22 @@ constexpr auto kErrorCases = std::to_array<ErrorCase>({
     {Errc::NoInflightDowngrade, "run 5s\ndowngrade cancel", "at version 3.5.0, and no downgrade",
      "3 --as v3.5"},
     {Errc::NoLeader, "watch a --require-leader --endpoints=n2\npartition n2\nrun 8s",
-     "n2 knows of no leader, because n2 is partitioned"},
+     "it required a leader, and n2 had none. n2 heard nothing from the leader n1"},
     {Errc::LeaderChanged, "partition n1\nget a --endpoints=n2",
      "While n2 waited for its read index, n"},
     {Errc::Timeout, "hold n2 raft\nhold n3 raft\nput a v",
-     "is on 1 of 3 disks and needs a quorum of 2: n2's Raft loop and n3's Raft loop are held"},
+     "was on 1 of 3 disks, and a quorum is 2. The put may still take effect.\n"
+     "n2's Raft loop is paused until it is released.\nn3's Raft loop is paused"},
     {Errc::Timeout, "partition n3\nget a --endpoints=n3",
-     "n3 has no read index, which a quorum must confirm to the leader: n3 knows of no leader"},
-    {Errc::Timeout, "hold n2 apply\nput a v\nget a --endpoints=n2", "n2's apply loop is held"},
+     "confirm its read index with a quorum. n3's MsgReadIndex to n1 was lost on a cut link"},
+    {Errc::Timeout, "hold n2 apply\nput a v\nget a --endpoints=n2",
+     "read index 6, from 5.\nn2's apply loop is paused"},
     {Errc::TimeoutLeaderFail, "crash n1\nput a v --endpoints=n2\nrun 3s",
-     "n2 forwarded the proposal to n1, but no log has it: n1 is down"},
+     "to the leader n1, which was down"},
     {Errc::TimeoutConnectionLost, "cut n2->n1\nput a v --endpoints=n2\nrun 3s",
-     "no log has it: the link from n2 to n1 is cut"},
+     "to the leader n1 over a cut link.\nThe link from n2 to n1 is cut"},
     {Errc::Unavailable, "put a v --endpoints=n2 &\nuntil n1.last > n1.commit\ncrash n2\nrun 1s",
-     "n2 stopped at step"},
+     "n2 stopped before it responded"},
     {Errc::Unmapped, "auth status", "n1 runs etcd 3.4", "3 --as v3.4"},
 });
 
@@ -171,11 +177,14 @@ std::size_t step_of_error(const EventIndex& index, Errc code) {
   return out;
 }
 
+std::string words_of_step(TracedRun& run, std::size_t step) {
+  return explain::testing::all_words(explain::testing::why_step(run.timeline(), step));
+}
+
 void expect_fact(TracedRun& run, Errc code, std::string_view fact, const std::string& output = {}) {
   const std::size_t step = step_of_error(run.index(), code);
   ASSERT_NE(step, 0U) << "no client received: " << wire_text(code) << "\n" << output;
-  const std::string answer = narration::why(run.timeline(), step).text;
-  EXPECT_THAT(answer.substr(0, answer.find(". ")), HasSubstr(std::string(fact))) << wire_text(code);
+  EXPECT_THAT(words_of_step(run, step), HasSubstr(std::string(fact))) << wire_text(code);
 }
 
 TEST(ErrorCauses, TheWhyCommandGivesTheCauseOfEachErrorOfAConsoleClient) {
@@ -232,7 +241,7 @@ TEST(ErrorCauses, TheWhyCommandNamesTheCrashThatStoppedAnExternalClientsRequest)
   run.play("hold n1 apply");
   run.send_externally(client::ExternalClientRequest{1, 1, rpc::CompactionRequest{1, false}, {}});
   run.play("crash n1\nrun 1s");
-  expect_fact(run, Errc::Stopped, "n1 stopped at step");
+  expect_fact(run, Errc::Stopped, "n1 stopped before it responded");
 }
 
 TEST(ErrorCauses, TheWhyCommandAttributesTooManyRequestsToTheGapBetweenCommitAndApply) {
@@ -260,11 +269,11 @@ TEST(ErrorCauses, TheWhyCommandNamesTheFailedTxnCompareAndTheActualValue) {
   run.play(
       "put a 1\ntxn if version(\"a\") = \"1\" and value(\"a\") = \"2\" then put a 3 else put c "
       "failed");
-  EXPECT_EQ(narration::why(run.timeline(), run.timeline().position()).text,
-            R"(The compare value("a") = "2" is false: the value of a is "1".)");
+  EXPECT_THAT(words_of_step(run, run.timeline().position()),
+              HasSubstr(R"(The compare value("a") = "2" is false: the value of a is "1".)"));
   run.play(R"(txn if value("b") != "x" then put a 3)");
   EXPECT_THAT(run.play("why"),
-              HasSubstr(")\n  The compare value(\"b\") != \"x\" is false: b does not exist, and "
+              HasSubstr(R"(because the compare value("b") != "x" was false: b did not exist, and )"
                         "every compare of a missing value is false"));
 }
 
@@ -285,16 +294,15 @@ TEST(ErrorCauses, AFailedLeaseExpiryIsAttributedToTheClientThatRevokedTheLeaseFi
   run.play("lease grant 2\nhold n1 apply\nlease revoke L1 --endpoints=n2\nrun 3s\nrelease\nsettle");
   const TracedRequest& expiry = run.index().requests().all().back();
   ASSERT_EQ(expiry.text, "lease L1 expires");
-  EXPECT_EQ(narration::why(run.timeline(), expiry.last_step).text, "Lease L1 was revoked by c1.");
+  EXPECT_THAT(words_of_step(run, expiry.last_step), StartsWith("Lease L1 was revoked by c1."));
 }
 
 TEST(ErrorCauses, ADeniedEntryOnAFollowerIsAttributedToTheMissingPermission) {
   TracedRun run;
   run.play(text("{}put /locks/17 v --user=alice:pw\nsettle", kUsers));
   const RpcAttempt& attempt = run.index().requests().all().back().attempts.back();
-  EXPECT_THAT(
-      narration::why(run.timeline(), attempt.find(TraceStage::Applied, SIZE_MAX, 3)->step).text,
-      StartsWith("No role of user alice may write /locks/17"));
+  EXPECT_THAT(words_of_step(run, attempt.find(TraceStage::Applied, SIZE_MAX, 3)->step),
+              StartsWith("No role of user alice may write /locks/17"));
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 #include "sim/world_lookups.h"
 #include "tests/debugger/narration/wild.h"
 #include "tests/debugger/trace/traced_run.h"
-#include "why/steps/why.h"
+#include "why/question/question.h"
 
 namespace orrery::trace::testing {
 namespace {
@@ -90,7 +90,12 @@ class RandomTraces {
       return other.no < request.no && other.last_step == last && !other.is_watch;
     });
     if (!is_first) return;
-    EXPECT_THAT(narration::why(run_, last).text, StartsWith(at_end.cause));
+    const explain::WhyQuestion asked =
+        explain::question_about(run_, explain::StepTopic{last}).value();
+    EXPECT_TRUE(asked.topic ==
+                explain::WhyTopic(explain::RequestTopic{request.client, request.call}))
+        << asked.text;
+    EXPECT_THAT(asked.found.sentence, HasSubstr(", because "));
   }
 
   static void check_effect(const RequestTrace& earlier, const RequestTrace& later) {

@@ -86,7 +86,7 @@ class Causes(unittest.TestCase):
         writes = "put k 2; put b 3; freeze n1 for 3s; run 1500ms; compact 4; run 4500ms"
         reply = answer(f"{SETTLED}; put k 1; as c2: watch k; link leader loss 90 for 6s; run 100ms; {writes}", "w1")
         self.assertRegex(reply["answer"], 'because c1.s "put k 2" failed')
-        self.assertIn("from n3 to n1 and n2 lose 90% of the messages, in both directions", json.dumps(reply["stories"]))
+        self.assertIn("from n3 to n1 and n2 and back lose 90% of the messages", json.dumps(reply["stories"]))
 
     def test_a_fix_does_not_help_by_skipping_the_point_of_a_crash(self):
         museum = Path(__file__).parents[3] / "labs/museum/B22-state-before-snapshot.crank"
@@ -254,6 +254,15 @@ class FirstView(unittest.TestCase):
         self.assertNotRegex(after(LATE_CRASH, "why r1"), r"step \d|\.cc|Trigger")
         self.assertRegex(after(LATE_CRASH, "why r1 --details"), r"Trigger, step \d")
 
+    def test_the_margin_follows_the_answer(self):
+        said = after(f"{LOST_LEASE}; partition n1 for 9s; run 12s", "why L1")
+        self.assertLess(said.index("Try it"), said.index("Margin"))
+
+    def test_an_occurrence_does_not_depend_on_the_other_facts_of_the_answer(self):
+        scenario = "cluster 1; settle; watch k; put k 1 &; put k 2 &; put k 3 &; settle"
+        facts = answer(scenario, "key k")["facts"]
+        self.assertEqual([(one["line"], one["occurrence"]) for one in facts if one["kind"] == "wrote"], [("7", 3)])
+
     def test_a_wait_cites_no_line(self):
         self.assertNotRegex(after(LATE_CRASH, "why r1 --details"), r"respond.*\.cc")
 
@@ -353,7 +362,7 @@ class DecidingFacts(unittest.TestCase):
 
     def test_one_lost_message_does_not_stand_for_unlike_faults(self):
         said = self.opening("cluster 5 --seed 108; settle; crash n1; cut n2->n4; cut n3->n4; run 6s", "leader")
-        self.assertRegex(said, "no timely reply from n1, n2 and n3, which left 2 of 5 voters. n2's .* lost on a cut link")
+        self.assertRegex(said, "no timely reply from n1, n2 and n3, which left 2 of 5 voters.* n2's .* lost on a cut link")
 
     def test_a_loss_that_the_quorum_could_spare_is_left_out(self):
         faults = "disk n4 slow 800ms; link n1<->n3 latency 300ms; crash n5"
@@ -381,6 +390,18 @@ class DecidingFacts(unittest.TestCase):
         ]:
             with self.subTest(rule):
                 self.assertIn(rule, self.opening(scenario, question))
+
+    def test_an_event_is_applied_by_the_member_of_its_watcher(self):
+        self.assertIn("because n1 applied", self.opening(f"{SETTLED}; watch a --endpoints=n1; put a 1; settle", "w1"))
+
+    def test_a_snapshot_has_the_comparison_that_made_it_necessary(self):
+        flags = "--snapshot-count=20 --snapshot-catchup-entries=5"
+        said = self.opening(f"cluster 3 {flags}; settle; partition n2; repeat 40 put k% v; heal; run 3s", "snapshot n2")
+        self.assertRegex(said, r"n2 needed entry 5, but a snapshot left n3's log starting at \d\d")
+
+    def test_the_reasons_of_an_opening_say_when_they_happened(self):
+        said = self.opening(f"{SETTLED}; cut n3->n1; put a 1")
+        self.assertIn("Meanwhile, n3's MsgApp to n1 was lost", said)
 
     def test_the_first_revocation_of_a_lease_is_a_question_about_the_lease(self):
         scenario = f"{SETTLED}; lease grant 2; run 4s"

@@ -1,7 +1,6 @@
 // Tests on generated cases what Why? says about outcomes that come late, and about refusals that have a history.
 #include "base/text.h"
 #include "tests/debugger/why/explained_run.h"
-#include "why/short_answer.h"
 
 namespace orrery::explain::testing {
 namespace {
@@ -91,10 +90,6 @@ TEST(Refused, AListWithoutAHelpfulRemedyPromisesNone) {
 
   EXPECT_THAT(run.run("why request --details"),
               AllOf(HasSubstr("No remedy was found"), Not(HasSubstr("would have prevented"))));
-}
-
-TEST(ShortAnswer, APeriodInAUsersValueEndsNoSentence) {
-  EXPECT_EQ(first_sentence_of(R"(c1 sends "put k a. b". It waits.)"), R"(c1 sends "put k a. b".)");
 }
 
 }  // namespace

@@ -36,7 +36,9 @@ bool violates(const sim::Timeline& timeline, const std::string& invariant) {
 
 void expect_plain_words(const WhyAnswer& answer) {
   using ::testing::ContainsRegex;
-  EXPECT_THAT(answer.sentence, Not(ContainsRegex(R"(\. .*\. |\.cc:|step [0-9])")));
+  EXPECT_THAT(answer.sentence,
+              AllOf(HasSubstr(", because "), Not(ContainsRegex(R"(\.cc:|step [0-9])"))));
+  for (const WhyLink& link : all_facts(answer)) EXPECT_NE(link.fact.id.kind, "") << link.sentence;
   std::string all = answer.question.text + answer.sentence + joined(answer.notes, " ");
   for (const WhyLink& link : answer.links) all += link.sentence + link.test;
   // IDs, field paths, Raft's term/index, and the scripts' names for lanes and channels.
@@ -85,8 +87,10 @@ TEST(LostDelete, TheChainLeadsFromTheCrashThroughTheSkippedTombstoneToTheWatch) 
   SCOPED_TRACE(to_text(answer));
   const WhyLink trigger = links_of(answer, LinkRole::Trigger).at(0);
   EXPECT_EQ(trigger.test, "Without the crash of n1, no watch misses an event.");
-  EXPECT_THAT(answer.sentence, StartsWith("n1 hit etcd bug #19179: after a restart, the index"));
-  EXPECT_THAT(trigger.sentence, HasSubstr("Its compaction is unfinished."));
+  EXPECT_THAT(
+      answer.sentence,
+      HasSubstr("at revision 7, because n1 hit etcd bug #19179. After a restart, the index"));
+  EXPECT_THAT(trigger.sentence, HasSubstr("before it has finished the compaction"));
   EXPECT_EQ(links_of(answer, LinkRole::Violation).at(0).panel, "revisions");
   const WhyLink faulty = links_of(answer, LinkRole::FaultyLine).at(0);
   EXPECT_EQ(faulty.file, "core/cluster/mvcc/restore_index.cc");
@@ -108,7 +112,7 @@ TEST(LostDelete, AQuestionAboutTheWatchFindsTheSameLine) {
 TEST(WriteTakenBack, TheShortAnswerDoesNotPutTheCrashBeforeTheAcknowledgment) {
   const WhyAnswer answer = ExplainedRun::of_museum("B7-write-taken-back").why("violation");
 
-  EXPECT_THAT(answer.sentence, HasSubstr("After n1 crashed, n1 has entry 4 of term 3, but"));
+  EXPECT_THAT(answer.sentence, StartsWith("n1 has entry 4 of term 3, but"));
 }
 
 TEST(ZombieMembers, ADeletionInTheBatchIsCalledADeletion) {
@@ -137,9 +141,12 @@ TEST(AuthRevision, TheChainHasTheRestartAndThePutThatOnlyOneMemberRejects) {
   const WhyAnswer answer = ExplainedRun::of_museum("A2-three-years").why("violation");
 
   SCOPED_TRACE(to_text(answer));
-  EXPECT_THAT(links_of(answer, LinkRole::Trigger).at(0).sentence, HasSubstr("n3 restarts"));
-  const WhyLink effect = links_of(answer, LinkRole::Spread).at(0);
-  EXPECT_THAT(effect.sentence, AllOf(StartsWith("n3 fails to apply"), HasSubstr("auth revision")));
+  EXPECT_THAT(to_text(answer), HasSubstr("n3 restarts"));
+  EXPECT_THAT(links_of(answer, LinkRole::Rule).at(0).sentence,
+              HasSubstr("a second time, which raises its auth revision from 6 to 7"));
+  const WhyLink effect = links_of(answer, LinkRole::Spread).back();
+  EXPECT_THAT(effect.sentence,
+              AllOf(StartsWith("n3 fails to apply"), HasSubstr("revision of auth store is old")));
   EXPECT_TRUE(effect.is_tested());
 }
 
@@ -153,8 +160,8 @@ TEST(ZombieMembers, TheChainNamesTheForcedRestartAndTheUpgrade) {
 TEST(TwoOutcomes, TheChainHasTheRejectionByTheCorrectMember) {
   const WhyAnswer answer = ExplainedRun::of_museum("B8-two-outcomes").why("violation");
 
-  const WhyLink effect = links_of(answer, LinkRole::Spread).at(0);
-  EXPECT_THAT(effect.sentence, StartsWith("n2 fails to apply entry 7"));
+  const WhyLink effect = links_of(answer, LinkRole::Rule).at(0);
+  EXPECT_THAT(effect.sentence, HasSubstr("but n2's store is only at revision"));
   EXPECT_FALSE(effect.is_tested());
 }
 
@@ -181,7 +188,7 @@ TEST(MixedVersions, TheConsoleExplainsTheSurvivingKeyWithEtcdsOwnFix) {
 
   SCOPED_TRACE(to_text(answer));
   EXPECT_THAT(links_of(answer, LinkRole::FaultyLine).at(0).file, HasSubstr("request_checks.cc"));
-  EXPECT_THAT(links_of(answer, LinkRole::Trigger).at(0).sentence, StartsWith("A lease expires"));
+  EXPECT_EQ(links_of(answer, LinkRole::Rule).at(0).fact.id.kind, "lease-ran-out");
   EXPECT_THAT(answer.links.back().sentence, HasSubstr("--endpoints=n3 --user=u` returns /k = v"));
   const sim::Timeline fixed = with_branch(run.timeline(), answer.with_fix.value());
   for (std::uint32_t no = 1; no <= 3; ++no)
@@ -199,12 +206,13 @@ TEST(StateNames, AFieldWithoutACommonNameIsGivenByItsComponent) {
   const auto clause = [](const char* path) {
     StateDifference difference;
     difference.member = 2, difference.path = path, difference.here = "1", difference.with_fix = "3";
-    return difference_clause(difference);
+    return narration::sentence_about(2,
+                                     difference_fact(difference, sim::World(sim::WorldConfig())));
   };
 
-  EXPECT_EQ(clause("auth.cache[a*]"), "n2's permission cache for a* is 1; with the fix it is 3");
+  EXPECT_EQ(clause("auth.cache[a*]"), "n2's permission cache for a* is 1; with the fix it is 3.");
   EXPECT_EQ(clause("auth.cache[a].readable[0]"),
-            "With the fix, n2's auth store is different after this step");
+            "With the fix, n2's auth store is different after this step.");
 }
 
 TEST(StateNames, AValueIsLabeledWithItsFieldAndNotOnlyItsComponent) {

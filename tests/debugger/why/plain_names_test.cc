@@ -6,7 +6,6 @@
 #include "narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 #include "tests/debugger/why/explained_run.h"
-#include "why/steps/why.h"
 
 namespace orrery::explain::testing {
 namespace {
@@ -67,8 +66,8 @@ TEST(PlainNames, AMissingRuleIsExplainedByWhatItPrevents) {
   console.run("counterexample one_vote_per_term");
 
   EXPECT_THAT(console.run("why violation"),
-              AllOf(HasSubstr("The safety rule \"One vote per term\" is off on n"),
-                    HasSubstr("Without it, a member votes for two candidates")));
+              AllOf(HasSubstr("because the safety rule \"One vote per term\" is off on n"),
+                    HasSubstr("A member votes for two candidates")));
 }
 
 // The last copy is a follower's, which was never cut off from its own leader.
@@ -80,8 +79,8 @@ TEST(LostWrite, TheCausesOfTheTruncationIncludeThePartition) {
       "until n2.log_term(n2.last) == leader.term within 5s");
   const sim::Timeline& run = console.interpreter.timeline();
 
-  std::string causes;
-  for (const narration::Cause& one : narration::why(run, run.position()).causes) causes += one.text;
+  const std::string causes =
+      to_text(answer_why(run, ask_why(run, StepTopic{run.position()}).value()));
 
   EXPECT_THAT(causes, AllOf(HasSubstr("partitioned"), HasSubstr("put x stale")));
 }

@@ -217,7 +217,7 @@ class Result(unittest.TestCase):
         auth = "user add root:pw ; user grant-role root root ; auth enable"
         leased = "lease grant 5 ; put k1 v --lease=L1"
         for stage, question, part in (
-            ("txn if then txn 'if value(\"a\") != \"1\" then else put a 1'", "request", "a does not exist"),
+            ("txn if then txn 'if value(\"a\") != \"1\" then else put a 1'", "request", "a did not exist"),
             (f"{auth} ; put a 1 --user=root:pw", "request", "role root"),
             (f"{leased} ; run 8s ; get k --prefix", "request", "no renewal of L1"),
             (f"{leased} ; lease grant 60 ; put k1 v --lease=L2 ; run 8s ; get k1", "request", "its latest put"),

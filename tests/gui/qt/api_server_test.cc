@@ -12,8 +12,8 @@
 
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/qt/window/main_window.h"
+#include "tests/debugger/why/question/asked_step.h"
 #include "tests/gui/application.h"
-#include "why/steps/why.h"
 
 namespace orrery::gui {
 namespace {
@@ -171,7 +171,7 @@ TEST_F(ApiServerTest, EachConnectionGetsItsOwnClientNameAndItsStepsStayViewableA
     if (!sim::to_text(run.action_before(step)).ends_with("guest left")) continue;
     ++departures;
     ASSERT_TRUE(session_->execute(u"jump %1"_s.arg(step)));
-    EXPECT_FALSE(narration::why(run, step).text.empty());
+    EXPECT_FALSE(explain::testing::why_step(run, step).sentence.empty());
     window_->show_view(WindowView::Overview);
     EXPECT_FALSE(window_->grab().isNull());
     window_->show_view(WindowView::Debugger);

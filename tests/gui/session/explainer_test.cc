@@ -8,11 +8,13 @@
 #include "gui/scene/queries/search_by_name.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/scene/why/why_view.h"
+#include "gui/session/figure/slide_export.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {
 namespace {
 
+using ::testing::AllOf;
 using ::testing::ContainsRegex;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
@@ -97,6 +99,44 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
                             "is the bug: [^\n]*k1"));
   EXPECT_THAT(shown("compare"), ContainsRegex("With the fix: [^\n]*k1[^\n]*; differs"));
   EXPECT_EQ(on_.branches().size(), 1U);
+}
+
+TEST_F(WhyInTheWindow, AChosenFactCanBeOpenedAndTheAnswerComesBack) {
+  on_.type("settle|crash n3|put a 1 --endpoints=n1");
+  ask();
+  const std::string question = why().model().answer.question.text;
+  click("why", "becomes the leader");
+
+  click("why", "What led to this?");
+  finish();
+
+  EXPECT_THAT(why().model().answer.question.text, HasSubstr("replace n3 as the leader"));
+  click("why", "Back to the previous answer");
+  finish();
+  EXPECT_EQ(why().model().answer.question.text, question);
+  EXPECT_TRUE(on_.timeline().at_tip());
+}
+
+TEST_F(WhyInTheWindow, ALaneOfThePictureFollowsTheRoleOfItsMember) {
+  on_.type("settle|crash n3|put a 1 --endpoints=n1");
+  ask();
+
+  EXPECT_THAT(shown("why"),
+              AllOf(HasSubstr("n3: leader, then down"), HasSubstr("n1: follower, then leader")));
+}
+
+TEST_F(WhyInTheWindow, AKeptAnswerHasNoMarkOfTheOtherRunAndItsReportHasThePicture) {
+  on_.type("settle|crash n3|put a 1 --endpoints=n1");
+  ask();
+  why().apply("why marks");
+
+  const auto shared = on_.files().share_marks("report", course::SharedData::All);
+  const std::vector<ExportedFile> files = export_report(shared.value().front()).value();
+
+  EXPECT_THAT(files.front().text,
+              AllOf(HasSubstr("](why.svg)"), Not(HasSubstr("In the other run"))));
+  EXPECT_EQ(files.back().name, "why.svg");
+  EXPECT_THAT(files.back().text, HasSubstr("This run"));
 }
 
 TEST_F(WhyInTheWindow, SwitchingToTheFixedRunStaysAtTheStepThatItsSideShowed) {
@@ -517,8 +557,7 @@ TEST_F(WhyInTheWindow, PlayVisitsEveryLinkAndTheReportHasTheWholeScript) {
   ask();
   click("why", "Play from 1");
   std::size_t visited = 1;
-  EXPECT_THAT(why().report(),
-              ::testing::AllOf(HasSubstr("restore_index.cc"), HasSubstr("restart n1")));
+  EXPECT_THAT(why().report(), AllOf(HasSubstr("restore_index.cc"), HasSubstr("restart n1")));
   for (; why().model().is_playing; ++visited) on_.execute(why().apply("why tick"));
   EXPECT_EQ(visited, why().model().answer.links.size());
   EXPECT_EQ(on_.position(), why().model().answer.links.back().step);

@@ -319,7 +319,7 @@ constexpr auto kElectionArrivalRows = std::to_array<SentenceTemplate>({
      "{n} is already in a higher term."},
     {"ignores-candidate", kStory, kLost, ignores_candidate,
      "{n} ignores {m}'s vote request: {leadership}.",
-     "{n} received a message from its leader within the election timeout, so it does not vote for "
+     "{n} leads, or has heard from its leader within the election timeout, so it does not vote for "
      "a replacement.",
      "Leader lease: a follower in contact with its leader ignores vote requests."},
     {"votes-again", kDetail, kNeutral, receives_vote_request,

@@ -222,7 +222,7 @@ constexpr auto kLinkActRows = std::to_array<SentenceTemplate>({
      "The clock's speed was reset to 100 percent."},
     {"clock-runs", kStory, kNeutral, clock_runs,
      "{n}'s clock runs at {pace} percent of normal speed.",
-     "This fault was injected. {n}'s timeouts fire later than those of the other members."},
+     "This fault was injected. {n}'s timeouts follow its clock, unlike those of the others."},
     {"rule-off", kStory, kLost, switches_rule_off,
      "The safety rule {name} is no longer followed by {whom}.",
      "You disabled one of the checks that keep Raft and etcd correct, so an invariant may now be "

@@ -3,6 +3,7 @@
 
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "script/console/command_outcome.h"
 
@@ -18,6 +19,8 @@ class CommandOutput {
   void say_prose(Piece::Wording wording, std::string lines) {
     outcome_.add(Piece::Kind::Output, std::move(lines), wording);
   }
+  // What the running command has printed so far, for a front end that shows it at once. The outcome then lacks it.
+  std::vector<Piece> take_printed() { return std::exchange(outcome_.pieces, {}); }
   void report_move(CursorMove move) { outcome_.move = move; }
   void demand(Demand what) { outcome_.demand = std::move(what); }
 

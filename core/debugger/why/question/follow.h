@@ -14,7 +14,24 @@
 #include "why/question/slice.h"
 #include "why/question/world_facts.h"
 
+namespace orrery::trace {
+struct Decision;
+}
+
 namespace orrery::explain {
+
+// -- follow_steps.cc
+
+// What the step decided, the hand-overs that led to it, and the timer at which they begin.
+void follow_step(Slice& slice, std::size_t step);
+// Only the first of these, and only the last.
+void follow_decision(Slice& slice, std::size_t step);
+void follow_timer_behind(Slice& slice, std::size_t step);
+
+// -- follow_faults.cc
+
+// Null if the fact of the fault's own step says all.
+SlicedFact* add_whole_fault(Slice& slice, const narration::Fact& own);
 
 // -- follow_writes.cc
 
@@ -67,6 +84,9 @@ narration::Operand add_sending(Slice& slice, const FoundCall& call,
 // The request and its application. Returns the fact of the latter.
 SlicedFact& follow_write(Slice& slice, const LoggedWrite& write, LinkRole role = LinkRole::Setup);
 SlicedFact& follow_revision(Slice& slice, std::int64_t revision, LinkRole role = LinkRole::Setup);
+// The same on one member, if that applied the revision's entry itself by the position `until`.
+SlicedFact& follow_revision_on(Slice& slice, std::uint32_t member, std::int64_t revision,
+                               std::size_t until);
 
 // -- follow_calls.cc
 
@@ -82,6 +102,7 @@ std::optional<FollowedRequest> trace_topic(Slice& slice, const WatchTopic& topic
                                            std::size_t until);
 // Traces the call if it waits or has failed, unless it has taken effect all the same. `call` may be empty.
 std::optional<FollowedRequest> trace_failure(Slice& slice, const FoundCall& call);
+bool is_timeout_error(Errc code);
 // "the put"
 std::string short_call_name(const rpc::Request& request);
 // "c1's program a"
@@ -107,9 +128,14 @@ void follow_blockers(Slice& slice, const std::vector<trace::Blocker>& blockers,
 
 // -- follow_refusals.cc
 
-// The check that refused the call or watch in this step, and the commands that made its operands.
-void follow_refusal(Slice& slice, const trace::TracedRequest& request, std::size_t step,
-                    const std::string& check);
+// The check behind a member's error, and the commands that made its operands. `request` may be null.
+void follow_check(Slice& slice, const trace::Decision& decision,
+                  const trace::TracedRequest* request = nullptr);
+// The same for the error of a call or a watch. `step` is the one that decided it, or 0 if no member's check did.
+void follow_refusal(Slice& slice, const trace::TracedRequest& request, std::size_t step);
+// These add the fact of a check that did not refuse, in this step. They return null if it made no such check.
+SlicedFact* add_permission_check(Slice& slice, std::size_t step);
+SlicedFact* add_compare(Slice& slice, std::size_t step);
 // The checks that could have stopped a request that succeeded.
 void follow_allowance(Slice& slice, const FollowedRequest& followed);
 
@@ -120,6 +146,8 @@ bool has_lease(const sim::World& world, LeaseId id);
 // The write after which the lease is gone. Its step is 0 if the lease exists or never did.
 LoggedWrite end_of_lease(Slice& slice, LeaseId id);
 void follow_lease_end(Slice& slice, LeaseId id, const LoggedWrite& end);
+// Returns false, and adds nothing, unless the member has found the lease expired by the position.
+bool follow_expiry_on(Slice& slice, LeaseId id, std::uint32_t finder, std::size_t position);
 // Returns whether the lease has outlived its TTL without a client's renewal.
 bool follow_living_lease(Slice& slice, LeaseId id);
 // Either of the two. Returns false, and adds nothing, if the lease never existed.
@@ -185,6 +213,8 @@ void add_watch_history(Slice& slice, const FollowedWatch& one);
 void follow_watch_end(Slice& slice, const FollowedRequest& followed, const std::string& name);
 // Where the watch waits. `revision` is that of the event that it lacks, or 0.
 void follow_watcher(Slice& slice, const FollowedWatch& one, std::int64_t revision);
+// The same for a real client's watch, of which only its trace knows.
+void follow_external_watcher(Slice& slice, const trace::TracedRequest& request);
 // Why the watch does not want the event.
 void follow_unwanted_event(Slice& slice, const FollowedWatch& one, const mvccpb::Event& event);
 // The event's write, and why the watch wanted it.
@@ -219,6 +249,8 @@ struct Candidacy {
 std::vector<Candidacy> campaigns_between(Slice& slice, std::size_t from, std::size_t until,
                                          Term past);
 SlicedFact& add_campaign(Slice& slice, const Candidacy& campaign);
+// Returns false, and adds nothing, unless a member refused its vote in this step.
+bool follow_vote_refusal(Slice& slice, std::size_t step);
 // Why the campaign has not won.
 void follow_defeat(Slice& slice, const Candidacy& campaign);
 // Why the leader's term ended, or why `member` stopped hearing it before `until`. Returns whether a higher term
@@ -255,6 +287,8 @@ SlicedFact* add_first_loss(Slice& slice, std::uint32_t from, std::uint32_t to,
 // Returns false, and adds nothing, unless the member has not regained the commit index of before its last crash,
 // and that was at least `least`.
 bool follow_forgotten_commit(Slice& slice, std::uint32_t member, Index least = {});
+// Adds nothing unless the member applies an entry of before its last crash up to `until` again, and with an effect.
+void follow_second_application(Slice& slice, std::uint32_t member, std::size_t until);
 // The request of the entry, and its first append. Returns the step of that.
 std::size_t follow_append(Slice& slice, const raftpb::Entry& entry, std::size_t until);
 // Adds nothing unless a learner of the running leader has the entry.

@@ -441,6 +441,12 @@ std::optional<FollowedRequest> trace_failure(Slice& slice, const FoundCall& call
   return out;
 }
 
+bool is_timeout_error(Errc code) {
+  return code == Errc::Timeout || code == Errc::TimeoutLeaderFail ||
+         code == Errc::TimeoutConnectionLost || code == Errc::TimeoutWaitApplied ||
+         code == Errc::LeaderTransferTimeout;
+}
+
 std::string short_call_name(const rpc::Request& request) {
   return text("the {}",
               holds_alternative<rpc::RangeRequest>(request) ? "get" : server::name_of(request));
@@ -597,8 +603,7 @@ void follow_failure(Slice& slice, const FollowedRequest& followed) {
   const bool is_refused =
       refusal ? refusal->blocked_at == 0 : trace.outcome == RequestOutcome::Error;
   if (is_refused) {
-    follow_refusal(slice, request, refusal ? refusal->step : until,
-                   refusal ? refusal->sentence : trace.cause);
+    follow_refusal(slice, request, refusal ? refusal->step : 0);
     if (slice.time_between(request.first_step, until) < result::kNotableDelay) return;
   }
   follow_waits(slice, request);

@@ -320,6 +320,14 @@ SlicedFact& add_campaign(Slice& slice, const Candidacy& campaign) {
   return slice.add("transferred", campaign.step, {campaign.told_by, campaign.member});
 }
 
+bool follow_vote_refusal(Slice& slice, std::size_t step) {
+  const sim::Action action = slice.run().action_before(step);
+  if (!refusal_in(narration::StepScene(slice.world_at(step - 1), action, slice.world_at(step))))
+    return false;
+  add_vote_refusal(slice, step).decides();
+  return true;
+}
+
 void follow_defeat(Slice& slice, const Candidacy& campaign) {
   const std::uint32_t no = campaign.member;
   // Each reason is told once, and each voter gets one row.

@@ -214,39 +214,6 @@ void follow_awaited_renewal(Slice& slice, LeaseId id, const LeaseTimer& timer,
   }
 }
 
-void follow_expiry(Slice& slice, LeaseId id, const LoggedWrite& end) {
-  const narration::Operand name{"lease", lease_name(slice, id)};
-  const std::uint32_t finder = revoker_in(slice.world_at(end.step - 1), id);
-  const std::size_t proposed = slice.since(end.step - 1, [&](const sim::World& world) {
-    return has_found_expiry(lease_on(world, finder, id));
-  });
-  const LeaseTimer timer = proposed == 0 ? LeaseTimer() : timer_at(slice, id, finder, proposed - 1);
-  if (timer.member == 0) {
-    slice.add("lease-own-revoke", end.step, {end.member}, {name}).decides();
-    return;
-  }
-  const sim::World& then = slice.world_at(proposed);
-  const lease::Lease& lease = *lease_on(then, finder, id);
-  // The leader's own clock counts. A student's function may have set the expiry, so this does not rely on that.
-  const Nanos counted(then.clock_of(finder) - slice.world_at(timer.started).clock_of(finder));
-  const bool is_early = then.clock_of(finder) < timer.expiry ||
-                        counted < seconds(lease.remaining > 0 ? lease.remaining : lease.ttl);
-  slice
-      .add(is_early ? KindName("lease-early") : KindName("lease-ran-out"), proposed, {finder},
-           {name, {"time", counted}, {"ttl", lease.ttl}})
-      .cites(slice.condition_at(proposed, {"take_expired", "is_still_expired"}))
-      .decides();
-  if (const Nanos real = slice.time_between(timer.started, proposed); real != counted)
-    slice.add_state("own-clock-took", proposed, {finder}, {{"time", real}}).decides();
-  SlicedFact& start = follow_lease_timer(slice, id, timer);
-  if (timer.start == LeaseTimer::Start::Election) {
-    start.remarks();
-    if (!last_call(slice.world(), [&](const client::Call& call) { return renews(call, id); }))
-      slice.note_cause(FoundCause::IntendedEnd);
-  }
-  if (!is_early) follow_awaited_renewal(slice, id, timer, proposed - 1);
-}
-
 bool follow_overdue_lease(Slice& slice, LeaseId id, std::uint32_t no, Nanos late) {
   const sim::World& world = slice.world();
   trace::Obstacle obstacle = trace::leader_obstacle(world, no);
@@ -299,9 +266,45 @@ LoggedWrite end_of_lease(Slice& slice, LeaseId id) {
   return write_of_step(slice, slice.since_after(alive, out.step, is_gone));
 }
 
+bool follow_expiry_on(Slice& slice, LeaseId id, std::uint32_t finder, std::size_t position) {
+  const narration::Operand name{"lease", lease_name(slice, id)};
+  const std::size_t proposed = slice.since(position, [&](const sim::World& world) {
+    return has_found_expiry(lease_on(world, finder, id));
+  });
+  const LeaseTimer timer = proposed == 0 ? LeaseTimer() : timer_at(slice, id, finder, proposed - 1);
+  if (timer.member == 0) return false;
+  const sim::World& then = slice.world_at(proposed);
+  const lease::Lease& lease = *lease_on(then, finder, id);
+  // The leader's own clock counts. A student's function may have set the expiry, so this does not rely on that.
+  const Nanos counted(then.clock_of(finder) - slice.world_at(timer.started).clock_of(finder));
+  const bool is_early = then.clock_of(finder) < timer.expiry ||
+                        counted < seconds(lease.remaining > 0 ? lease.remaining : lease.ttl);
+  slice
+      .add(is_early ? KindName("lease-early") : KindName("lease-ran-out"), proposed, {finder},
+           {name, {"time", counted}, {"ttl", lease.ttl}})
+      .cites(slice.condition_at(proposed, {"take_expired", "is_still_expired"}))
+      .decides();
+  if (const Nanos real = slice.time_between(timer.started, proposed); real != counted)
+    slice.add_state("own-clock-took", proposed, {finder}, {{"time", real}}).decides();
+  SlicedFact& start = follow_lease_timer(slice, id, timer);
+  if (timer.start == LeaseTimer::Start::Election) {
+    start.remarks();
+    if (!last_call(slice.world(), [&](const client::Call& call) { return renews(call, id); }))
+      slice.note_cause(FoundCause::IntendedEnd);
+  }
+  if (!is_early) follow_awaited_renewal(slice, id, timer, proposed - 1);
+  return true;
+}
+
 void follow_lease_end(Slice& slice, LeaseId id, const LoggedWrite& end) {
   add_grant(slice, id);
-  if (revoked_lease(end) == id && end.is_internal) return follow_expiry(slice, id, end);
+  if (revoked_lease(end) == id && end.is_internal) {
+    if (!follow_expiry_on(slice, id, revoker_in(slice.world_at(end.step - 1), id), end.step - 1)) {
+      slice.add("lease-own-revoke", end.step, {end.member}, {{"lease", lease_name(slice, id)}})
+          .decides();
+    }
+    return;
+  }
   slice.note_cause(FoundCause::IntendedEnd);
   if (revoked_lease(end) == id) {
     follow_write(slice, end).decides();

@@ -6,6 +6,15 @@
 #include "why/question/follow.h"
 
 namespace orrery::explain {
+namespace {
+
+std::size_t last_crash_of(Slice& slice, std::uint32_t member, std::size_t until) {
+  return trace::last_action(slice.run(), until, [&](const sim::Action& action) {
+    return holds_alternative<sim::Crash>(action) && get<sim::Crash>(action).member == member;
+  });
+}
+
+}  // namespace
 
 SlicedFact* add_first_loss(Slice& slice, std::uint32_t from, std::uint32_t to,
                            Slice::Stretch stretch) {
@@ -48,10 +57,7 @@ void follow_lag(Slice& slice, std::uint32_t member, std::size_t position, Sliced
 }
 
 bool follow_forgotten_commit(Slice& slice, std::uint32_t member, Index least) {
-  const std::size_t crash =
-      trace::last_action(slice.run(), slice.position(), [&](const sim::Action& action) {
-        return holds_alternative<sim::Crash>(action) && get<sim::Crash>(action).member == member;
-      });
+  const std::size_t crash = last_crash_of(slice, member, slice.position());
   const server::VolatileState* before =
       crash == 0 ? nullptr : sim::find_running(slice.world_at(crash - 1), member);
   const server::VolatileState* now = sim::find_running(slice.world(), member);
@@ -68,6 +74,38 @@ bool follow_forgotten_commit(Slice& slice, std::uint32_t member, Index least) {
             {"before", before->raft.log().committed()}})
       .decides();
   return true;
+}
+
+void follow_second_application(Slice& slice, std::uint32_t member, std::size_t until) {
+  const std::size_t crash = last_crash_of(slice, member, until);
+  const server::VolatileState* old =
+      crash == 0 ? nullptr : sim::find_running(slice.world_at(crash - 1), member);
+  if (old == nullptr) return;
+  const std::size_t length = slice.run().branches()[slice.run().branch()].length();
+  const std::size_t step = slice.since_after(
+      crash, length, trace::of_member(member, [&](const server::VolatileState& memory) {
+        return memory.auth.revision() > old->auth.revision() ||
+               memory.store.current_revision() > old->store.current_revision();
+      }));
+  const Index entry = write_of_step(slice, step).entry;
+  if (entry == Index(0) || entry > old->applied) return;
+  const server::VolatileState& was = slice.world_at(step - 1).member(member).running();
+  const server::VolatileState& is = slice.world_at(step).member(member).running();
+  if (is.auth.revision() > was.auth.revision()) {
+    slice
+        .add("auth-applied-again", step, {member},
+             {{"entry", entry},
+              {"before", was.auth.revision()},
+              {"auth-revision", is.auth.revision()}})
+        .decides();
+  } else {
+    slice
+        .add("applied-again", step, {member},
+             {{"entry", entry},
+              {"before", was.store.current_revision()},
+              {"revision", is.store.current_revision()}})
+        .decides();
+  }
 }
 
 std::size_t follow_append(Slice& slice, const raftpb::Entry& entry, std::size_t until) {

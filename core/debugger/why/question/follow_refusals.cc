@@ -1,11 +1,13 @@
 // Follows the operands of a member's check back to the command, timer or setting that made them.
-// trace/error_causes.cc words the check itself.
+// trace/check_facts.h has the check itself.
 #include <algorithm>
 
 #include "base/strings/plural.h"
 #include "base/text.h"
+#include "base/uncoded_errors.h"
 #include "narration/key_and_entry_format.h"
 #include "narration/list_format.h"
+#include "trace/check_facts.h"
 #include "trace/decision.h"
 #include "trace/request_text.h"
 #include "why/question/follow.h"
@@ -266,21 +268,23 @@ void add_auth_enabling(Slice& slice, const Decision& d) {
 }
 
 // The other errors follow from the request alone, or from a fault that the replays find.
-void follow_operands(Slice& slice, const Decision& d, const trace::TracedRequest& request) {
+void follow_operands(Slice& slice, const Decision& d, const trace::TracedRequest* request) {
   const std::size_t before = d.step - 1;
   const auto is = [&](auto... codes) { return ((d.error->code == codes) || ...); };
   if (is(Errc::Compacted)) follow_compaction(slice, d.member, before);
-  if (is(Errc::FutureRev)) follow_lag(slice, d.member, before);
+  // An entry is checked in log order, so it does not matter that other members are ahead.
+  if (is(Errc::FutureRev) && write_of_step(slice, d.step).entry == Index(0))
+    follow_lag(slice, d.member, before);
   if (is(Errc::FutureRev)) add_recovery(slice);
   if (is(Errc::CorruptCluster)) follow_corrupt_alarm(slice, before);
   if (is(Errc::UnhealthyCluster)) add_quorum_after_removal(slice, d);
   if (is(Errc::NoSpace)) follow_no_space(slice, d.member, before);
   if (is(Errc::LeaseNotFound)) follow_missing_lease(slice, d.failed_lease());
   if (is(Errc::AuthOldRevision)) follow_auth_revision(slice, d);
-  if (is(Errc::InvalidAuthToken)) follow_token(slice, d, request.is_watch);
+  if (is(Errc::InvalidAuthToken)) follow_token(slice, d, request != nullptr && request->is_watch);
   if (is(Errc::PermissionDenied)) follow_denial(slice, d);
   if (is(Errc::UserEmpty)) add_auth_enabling(slice, d);
-  if (is(Errc::AuthFailed)) follow_changed_user(slice, d, request.user);
+  if (is(Errc::AuthFailed) && request != nullptr) follow_changed_user(slice, d, request->user);
   if (is(Errc::UnhealthyCluster, Errc::NotEnoughStarted))
     slice.suspect(absent_voters(d.world, d.member), before);
   if (is(Errc::UnhealthyCluster) && d.world.now() < seconds(5))
@@ -292,6 +296,36 @@ void follow_operands(Slice& slice, const Decision& d, const trace::TracedRequest
     follow_member_change(slice, d);
   if (is(Errc::ProposalDropped)) follow_dropped_proposal(slice, d);
   if (is(Errc::NoLeader)) slice.suspect(trace::leader_obstacle(d.world, d.member).blockers, before);
+}
+
+// The errors that no check of a member's code has a record of.
+SlicedFact& add_unchecked_refusal(Slice& slice, const trace::TracedRequest& request,
+                                  std::size_t step) {
+  const std::size_t until = step != 0 ? step : std::min(request.last_step, slice.position());
+  const trace::RpcAttempt* attempt = request.attempt_at(until);
+  const server::Address member = server::member_address(attempt == nullptr ? 0 : attempt->member);
+  const Errc code = request.error ? request.error->code : Errc::Unmapped;
+  if (!request.is_watch) {
+    if (step != 0) return slice.add("select-took-timeout", step, {member});
+    const trace::Milestone* delivered =
+        attempt == nullptr ? nullptr : attempt->find(trace::TraceStage::Delivered, until);
+    if (delivered != nullptr && delivered->number < 0) {
+      return slice.add(code == Errc::NotLeader ? KindName("etcdctl-found-no-leader")
+                                               : KindName("refused-by-etcdctl"),
+                       until, {server::client_address(request.client), member});
+    }
+  } else if (code == Errc::Compacted) {
+    return slice.add_state("watch-start-negative", 0, {},
+                           {{"asked", get<rpc::RangeRequest>(request.request).revision}});
+  } else if (code == Errc::Stopped) {
+    return slice.add_state("watch-stream-ended", until, {member});
+  } else if (request.error && uncoded_kind(*request.error) == UncodedError::EmptyWatchRange) {
+    const trace::KeyRange& keys = request.keys.front();
+    return slice.add_state(
+        "watch-range-empty", 0, {},
+        {{"end", narration::shown_key(keys.range_end)}, {"key", narration::shown_key(keys.key)}});
+  }
+  return slice.add_state("refused-itself", until, {member});
 }
 
 // -- requests that were allowed
@@ -323,9 +357,7 @@ void add_allowing_auth(Slice& slice, const FollowedRequest& followed,
     if (!auth.users().empty() || !followed.request.user.empty())
       slice.add("auth-off", checked.step, {no}).decides();
   } else if (permissions) {
-    slice.add("checked", checked.step, {no}, {{"check", permissions->sentence}})
-        .in_view("auth")
-        .decides();
+    if (SlicedFact* fact = add_permission_check(slice, permissions->step)) fact->decides();
     add_wider_grant(slice, *permissions);
     if (permissions->user.is_root) slice.add_state("auth-root", 0, {}).remarks();
   } else if (followed.request.user.empty()) {
@@ -370,20 +402,41 @@ void add_allowing_quorum(Slice& slice, const FollowedRequest& followed,
 
 }  // namespace
 
-void follow_refusal(Slice& slice, const trace::TracedRequest& request, std::size_t step,
-                    const std::string& check) {
-  auto decision = step == 0 ? std::nullopt : trace::decision_at(slice.run(), step);
+void follow_check(Slice& slice, const Decision& decision, const trace::TracedRequest* request) {
   SlicedFact& fact =
-      slice.add("checked", step, {decision ? decision->member : 0}, {{"check", check}}).decides();
-  if (!decision) return;
-  // The error of a watch is known only from its response.
-  if (request.is_watch || !decision->error) decision->error = request.error;
-  if (request.is_watch) {
+      slice.add_check(trace::refusal_fact(decision), decision.step, decision.member).decides();
+  if (request != nullptr && request->is_watch) {
     fact.in_view("watchers");
-  } else if (const GuardRecord* guard = decision->failed_guard()) {
+  } else if (const GuardRecord* guard = decision.failed_guard()) {
     fact.cites(*guard);
   }
-  if (decision->error) follow_operands(slice, *decision, request);
+  if (trace::is_denial(decision.error->code) && request == nullptr) fact.in_view("auth");
+  follow_operands(slice, decision, request);
+}
+
+void follow_refusal(Slice& slice, const trace::TracedRequest& request, std::size_t step) {
+  auto decision = step == 0 ? std::nullopt : trace::decision_at(slice.run(), step);
+  // The error of a watch is known only from its response.
+  if (decision && request.is_watch) decision->error = request.error;
+  // Where a timeout refused, the waits explain it. This one came together with the result.
+  const bool is_late = decision && decision->error &&
+                       decision->error->code != Errc::LeaderTransferTimeout &&
+                       is_timeout_error(decision->error->code);
+  if (decision && decision->error && !is_late) return follow_check(slice, *decision, &request);
+  add_unchecked_refusal(slice, request, step).decides();
+}
+
+SlicedFact* add_permission_check(Slice& slice, std::size_t step) {
+  const auto decision = step == 0 ? std::nullopt : trace::decision_at(slice.run(), step);
+  if (!decision) return nullptr;
+  return &slice.add_check(trace::permission_fact(*decision), step, decision->member, "auth");
+}
+
+SlicedFact* add_compare(Slice& slice, std::size_t step) {
+  const auto decision = step == 0 ? std::nullopt : trace::decision_at(slice.run(), step);
+  if (!decision || !holds_alternative<rpc::TxnRequest>(decision->request)) return nullptr;
+  auto fact = trace::compare_fact(*decision);
+  return fact ? &slice.add_check(*std::move(fact), step, decision->member, "transaction") : nullptr;
 }
 
 void follow_allowance(Slice& slice, const FollowedRequest& followed) {

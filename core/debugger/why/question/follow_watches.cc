@@ -250,7 +250,7 @@ void follow_watch_end(Slice& slice, const FollowedRequest& followed, const std::
   if (request.error->code == Errc::Compacted && placed != nullptr)
     return follow_compacted_watch(slice, request, *placed, watch);
   if (request.error->code != Errc::NoLeader || attempt == nullptr)
-    return follow_refusal(slice, request, followed.trace.deciding_step, followed.trace.cause);
+    return follow_refusal(slice, request, followed.trace.deciding_step);
   slice.add_state("watch-needs-leader", request.last_step, {attempt->member}, {watch}).decides();
   if (const TermLeader old = last_leader(slice, slice.timeouts_before(request.last_step, 30));
       old.member != 0)
@@ -289,6 +289,34 @@ void follow_watcher(Slice& slice, const FollowedWatch& one, std::int64_t revisio
   follow_blockers(slice, blockers_of_watch(slice, one), now);
 }
 
+void follow_external_watcher(Slice& slice, const trace::TracedRequest& request) {
+  const std::size_t now = slice.position();
+  const trace::RpcAttempt* attempt = request.attempt_at(now);
+  if (attempt == nullptr) return;
+  const server::VolatileState* memory = sim::find_running(slice.world(), attempt->member);
+  const trace::Milestone* placed = attempt->find_last(trace::TraceStage::Placed, now);
+  const narration::Operand name{"watch", "the watch"};
+  const auto add = [&](KindName kind, narration::Operands operands) {
+    slice.add_state(kind, now, {attempt->member}, std::move(operands)).decides();
+  };
+  if (memory == nullptr || placed == nullptr ||
+      attempt->find(trace::TraceStage::Crashed, now) != nullptr)
+    return add("watch-unplaced", {name});
+  switch (static_cast<watch::Place>(placed->number)) {
+    case watch::Place::Synced:
+      add("watcher-synced", {name, {"revision", memory->store.current_revision()}});
+      return follow_lag(slice, attempt->member, now);
+    case watch::Place::Unsynced:
+      return add("watcher-unsynced", {name, {"revision", placed->detail}});
+    case watch::Place::Compacted:
+      return add(
+          "watch-compacted",
+          {name, {"needed", placed->detail}, {"revision", memory->store.compact_revision()}});
+    case watch::Place::Victim:
+    case watch::Place::Moving: return add("watcher-victim", {name});
+  }
+}
+
 void follow_unwanted_event(Slice& slice, const FollowedWatch& one, const mvccpb::Event& event) {
   const rpc::WatchCreateRequest& request = one.watch.request;
   const std::int64_t start = first_wanted_revision(one.watch);
@@ -315,7 +343,10 @@ void follow_event(Slice& slice, const FollowedWatch& one, const mvccpb::Event& e
   const std::int64_t revision = event.kv.mod_revision;
   const narration::Operand key{"key", narration::shown_key(event.kv.key)};
   slice.involve(event.kv.key);
-  follow_revision(slice, revision).decides();
+  const std::size_t received = step_of_receipt(slice, one, event);
+  const client::Watch* then =
+      find_watch(slice.world_at(received), one.topic.client, one.topic.watch);
+  follow_revision_on(slice, then == nullptr ? 0 : then->via, revision, received).decides();
   if (const LeaseId lease = revoked_lease(write_of_revision(slice, revision)); lease != LeaseId(0))
     follow_lease(slice, lease);
   follow_watch_permission(slice, one, event);

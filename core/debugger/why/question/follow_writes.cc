@@ -155,8 +155,10 @@ SlicedFact& follow_write(Slice& slice, const LoggedWrite& write, LinkRole role) 
   return slice.add("applied", write.step, {write.member}, {add_sending(slice, write, role)});
 }
 
-SlicedFact& follow_revision(Slice& slice, std::int64_t revision, LinkRole role) {
-  const LoggedWrite write = write_of_revision(slice, revision);
+namespace {
+
+SlicedFact& add_revision(Slice& slice, const LoggedWrite& write, std::int64_t revision,
+                         LinkRole role) {
   if (!write.request) return follow_write(slice, write, role);
   const narration::Operand name = add_sending(slice, write, role);
   SlicedFact& out = slice.add("wrote", write.step, {write.member}, {name, {"revision", revision}});
@@ -164,6 +166,26 @@ SlicedFact& follow_revision(Slice& slice, std::int64_t revision, LinkRole role) 
   if (call != nullptr && call->answer && call->answer->error)
     slice.add_state("wrote-unanswered", 0, {}, {name}).remarks();
   return out;
+}
+
+}  // namespace
+
+SlicedFact& follow_revision(Slice& slice, std::int64_t revision, LinkRole role) {
+  return add_revision(slice, write_of_revision(slice, revision), revision, role);
+}
+
+SlicedFact& follow_revision_on(Slice& slice, std::uint32_t member, std::int64_t revision,
+                               std::size_t until) {
+  LoggedWrite write = write_of_revision(slice, revision);
+  const LoggedWrite own =
+      write_of_step(slice, slice.since_on(member, until, [&](const server::VolatileState& memory) {
+        return memory.store.current_revision() >= revision;
+      }));
+  if (own.request && own.entry == write.entry) {
+    write.step = own.step;
+    write.member = own.member;
+  }
+  return add_revision(slice, write, revision, LinkRole::Setup);
 }
 
 }  // namespace orrery::explain

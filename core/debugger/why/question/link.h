@@ -1,5 +1,4 @@
 // WhyLink is one link of an answer to Why?: a sentence, its step, its source line and the panel that shows it.
-//   in: slice.cc
 #pragma once
 
 #include <cstddef>
@@ -8,6 +7,7 @@
 
 #include "narration/fact.h"
 #include "narration/narration.h"
+#include "narration/worded_fact.h"
 
 namespace orrery::explain {
 
@@ -75,7 +75,6 @@ struct WhyLink {
   friend bool operator==(const WhyLink&, const WhyLink&) = default;
 };
 
-// requires: the clause does not begin with a user's text, which must keep its case
-std::string as_sentence(std::string clause);
+using narration::as_sentence;
 
 }  // namespace orrery::explain

@@ -203,10 +203,6 @@ OutcomeCheck look_for(const LeaderStayedOutcome& outcome, const WhyTopic& /*topi
   const server::VolatileState* memory = sim::find_running(world, no);
   if (memory == nullptr || !memory->raft.is_leader() || memory->raft.term() != outcome.term)
     return {OutcomeCheck::Kind::Different, text("n{} steps down", no)};
-  const auto only_delays = [](const trace::Blocker& one) {
-    return one.kind == trace::Blocker::Kind::SlowDisk ||
-           one.kind == trace::Blocker::Kind::DegradedLink;
-  };
   return same_if(!std::ranges::all_of(trace::leader_obstacle(world, no).blockers, only_delays),
                  text("n{} leads without a quorum", no), text("n{} keeps its quorum", no));
 }

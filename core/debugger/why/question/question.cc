@@ -79,27 +79,13 @@ bool move_past_revocation(Slice& slice, LeaseId id, std::size_t length) {
   return !has_lease(slice.world(), id);
 }
 
-// Explains a step by the messages and lanes that led to it.
 void ask_about_step(Slice& slice, std::size_t step) {
   slice.move_to(step);
-  slice.conclude_step(step);
   slice.ask(text("Why did step {} happen?", step), text("step {}", step));
-  if (step == 0) return;
-  const sim::Action action = slice.run().action_before(step);
-  const narration::StepScene scene(slice.world_at(step - 1), action, slice.world_at(step));
-  const std::string what = narration::narrate(scene.before, action, scene.after).sentence.text;
-  if (!what.empty()) slice.ask(text("Why did this happen? {}", what), text("step {}", step));
-  slice.involve(trace::subject_of(scene.before, action).lease);
-  // A member that has lost its leader or campaigns may do so in vain.
-  if (!scene.runs_on(server::LaneKind::Node) || scene.is->raft.leader() != NodeId(0)) return;
-  const std::vector<trace::Blocker> blockers = blockers_of_any_quorum(scene.after);
-  if (blockers.empty()) return;
-  const std::size_t voters = scene.is->raft.cluster().voters.ids().size();
-  slice
-      .add_state("quorum-out-of-reach", step, {scene.member},
-                 {{"needed", raft::majority_of(voters)}, {"voters", voters}})
-      .remarks();
-  slice.suspect(blockers, step);
+  if (step == 0) return slice.conclude(slice.add_state("initial-state", 0, {}));
+  if (const std::string& what = slice.conclude_step(step).sentence; !what.empty())
+    slice.ask(text("Why did this happen? {}", what), text("step {}", step));
+  slice.involve(trace::subject_of(slice.world_at(step - 1), slice.run().action_before(step)).lease);
 }
 
 Result<void> answer_topic(Slice& slice) {
@@ -205,13 +191,6 @@ Result<WhyQuestion> question_about(const sim::Timeline& timeline, const WhyTopic
                 text("there is no member n{}: the members are n1 to n{}", member, members));
   }
   return answered(Slice(timeline, topic, progress_callback));
-}
-
-UntestedAnswer untested_answer(const sim::Timeline& timeline, const WhyQuestion& question) {
-  if (!question.found.sentence.empty()) return question.found;
-  Slice slice(timeline, question.topic);
-  ask_about_step(slice, question.position);
-  return slice.take_question().found;
 }
 
 }  // namespace orrery::explain

@@ -98,7 +98,4 @@ Result<WhyQuestion> question_about(const sim::Timeline& timeline, const WhyTopic
 // not keep a call or watch number elsewhere.
 OutcomeCheck check_outcome(const WhyQuestion& question, const sim::World& world);
 
-// Follows messages, locks and waits back from the outcome. For a Violation, it explains the step `position`.
-UntestedAnswer untested_answer(const sim::Timeline& timeline, const WhyQuestion& question);
-
 }  // namespace orrery::explain

@@ -6,13 +6,14 @@
 #include "base/text.h"
 #include "narration/condition_text.h"
 #include "narration/key_and_entry_format.h"
+#include "narration/sentence_template.h"
 #include "narration/step_context.h"
 #include "sim/branches.h"
 #include "sim/invariants/member_status.h"
 #include "sim/world_lookups.h"
 #include "trace/request_text.h"
 #include "why/question/follow.h"
-#include "why/steps/why.h"
+#include "why/question/panic_reasons.h"
 
 namespace orrery::explain {
 namespace {
@@ -72,21 +73,35 @@ std::string opening_clause(const SlicedFact& one, const WhyLink& end, bool follo
     const narration::Operand* named = end.fact.find(operand.name);
     const bool is_its_subject = follows_outcome && named != nullptr && *named == operand &&
                                 (operand.name == "program" || operand.name == "watch");
-    if (is_its_subject && one.kind->text.starts_with(text("{{{}}} ", operand.name)))
-      operand.text = "it";
+    if (is_its_subject && one.words.starts_with(text("{{{}}} ", operand.name))) operand.text = "it";
   }
-  return narration::fill_pattern(one.kind->text, fact, {!is_now, known});
+  return narration::fill_pattern(one.words, fact, {!is_now, known});
 }
+
+// Says when each reason of an opening happened, as seen from the one before it.
+class OpeningOrder {
+ public:
+  std::string_view connective_of(const SlicedFact& one) {
+    const WhyLink& next = one.link;
+    if (next.step == 0 || one.part != FactPart::Reason) return {};
+    const WhyLink* last = std::exchange(last_, &next);
+    const bool was_earlier = std::exchange(is_earlier_, false);
+    // A state, and what a check has found, have no moment of their own.
+    if (last == nullptr || next.is_of_state || one.kind == nullptr || next.time == last->time)
+      return {};
+    const bool is_wait = last->is_of_state && last->fact.until != Nanos(0);
+    if (next.step > last->step)
+      return is_wait && next.time <= last->fact.until ? "meanwhile, " : "later, ";
+    is_earlier_ = true;
+    return was_earlier ? "before that, " : "earlier, ";
+  }
+
+ private:
+  const WhyLink* last_ = nullptr;  // not state
+  bool is_earlier_ = false;
+};
 
 }  // namespace
-
-std::string as_sentence(std::string clause) {
-  // Members and clients keep their names: n1, c2.
-  const bool is_word = clause.size() > 1 && clause[0] >= 'a' && clause[0] <= 'z' &&
-                       (clause[1] < '0' || clause[1] > '9');
-  if (is_word) clause[0] = static_cast<char>(clause[0] - 'a' + 'A');
-  return clause.ends_with('.') || clause.ends_with('?') ? clause : clause + ".";
-}
 
 SlicedFact& SlicedFact::as(Part new_part) {
   part = new_part;
@@ -208,7 +223,20 @@ void Slice::expect_result(std::uint32_t client, const client::Program& program) 
 
 SlicedFact& Slice::add(KindName kind, std::size_t step, FactPlaces places,
                        narration::Operands operands) {
-  const FactKind& row = kind.row();
+  SlicedFact& out = add_worded(kind.row(), step, places, std::move(operands));
+  out.kind = &kind.row();
+  return out;
+}
+
+SlicedFact& Slice::add_check(narration::WordedFact check, std::size_t step, std::uint32_t member,
+                             std::string_view panel) {
+  return add_worded(
+      {check.kind, LinkRole::Rule, FactGroup::Decision, panel, "decides", check.words}, step,
+      {member}, std::move(check.operands));
+}
+
+SlicedFact& Slice::add_worded(const FactKind& row, std::size_t step, FactPlaces places,
+                              narration::Operands operands) {
   WhyLink link{.role = row.role, .step = step, .time = world_at(step).now(), .group = row.group};
   link.panel = row.panel;
   link.fact = {.at = places.at,
@@ -229,7 +257,7 @@ SlicedFact& Slice::add(KindName kind, std::size_t step, FactPlaces places,
       add_once(link.about.members, place.no);
     }
   }
-  return facts_.emplace_back(&row, std::move(link));
+  return facts_.emplace_back(nullptr, row.text, std::move(link));
 }
 
 SlicedFact& Slice::add_state(KindName kind, std::size_t position, FactPlaces places,
@@ -253,40 +281,24 @@ SlicedFact& Slice::add_wait(KindName kind, Stretch stretch, FactPlaces places,
 SlicedFact& Slice::add_narrated(std::size_t step, LinkRole role) {
   const sim::Action action = run().action_before(step);
   const narration::StepScene scene(world_at(step - 1), action, world_at(step));
+  narration::Fact fact = narration::fact_of_step(scene, step);
+  if (role <= LinkRole::Spread && is_fault_or_repair(action)) {
+    if (SlicedFact* whole = add_whole_fault(*this, fact)) return whole->as(role);
+  }
   narration::Sentence sentence = narration::narrate(scene.before, action, scene.after).sentence;
   return facts_.emplace_back(
-      nullptr,
+      nullptr, "",
       WhyLink{.role = role,
               .step = step,
               .sentence = std::move(sentence.text),
               .label = std::move(sentence.label),
               .about = std::move(sentence.about),
               .time = scene.after.now(),
-              .fact = narration::fact_of_step(scene, step),
+              .fact = std::move(fact),
               .group = role == LinkRole::Trigger ? FactGroup::Fault : FactGroup::Decision});
 }
 
-// One command can cut or degrade many links, and its last step alone does not say so.
-void Slice::suspect_links(const std::vector<trace::Blocker>& links, std::size_t step) {
-  std::vector<trace::Blocker> then = links;
-  std::size_t first = step;
-  while (first > 1 && holds_alternative<sim::Cut>(run().action_before(first - 1)) &&
-         !sim::begins_line(run(), first))
-    --first;
-  // The links that an earlier line has cut have a fact of their own.
-  std::erase_if(then, [&](const trace::Blocker& one) {
-    return one.kind == trace::Blocker::Kind::CutLink &&
-           (!world_at(step).network().is_cut(one.at, one.to) ||
-            world_at(first - 1).network().is_cut(one.at, one.to));
-  });
-  if (then.empty()) return;
-  add("links", step, {then.front().at, then.front().to},
-      {{"links", trace::blockers_text(world_at(step), then, trace::Tense::Present)}});
-}
-
-void Slice::suspect_one(const trace::Blocker& blocker, const std::vector<trace::Blocker>& all,
-                        std::size_t position) {
-  using Kind = trace::Blocker::Kind;
+void Slice::suspect_one(const trace::Blocker& blocker, std::size_t position) {
   for (const std::size_t step : steps_behind({blocker}, position)) {
     const sim::Action action = run().action_before(step);
     const auto is_there = [&](const SlicedFact& one) {
@@ -299,21 +311,15 @@ void Slice::suspect_one(const trace::Blocker& blocker, const std::vector<trace::
           .as(LinkRole::Trigger);
       continue;
     }
-    const bool is_injected = narration::is_act_of_people(action);
-    const SlicedFact& fault =
-        add_narrated(step, is_injected ? LinkRole::Trigger : LinkRole::Spread);
-    if (blocker.kind == Kind::CutLink && fault.link.fact.id.kind != "cut-off") {
-      facts_.pop_back();
-      suspect_links(of_kind(all, Kind::CutLink), step);
-    }
-    if (blocker.kind == Kind::Down) suspect_removal(*this, blocker.at.no, step);
+    add_narrated(step, narration::is_act_of_people(action) ? LinkRole::Trigger : LinkRole::Spread);
+    if (blocker.kind == trace::Blocker::Kind::Down) suspect_removal(*this, blocker.at.no, step);
   }
 }
 
 void Slice::suspect(const std::vector<trace::Blocker>& blockers, std::size_t position) {
   using Kind = trace::Blocker::Kind;
   for (const trace::Blocker& blocker : blockers) {
-    if (blocker.kind != Kind::DegradedLink) suspect_one(blocker, blockers, position);
+    if (blocker.kind != Kind::DegradedLink) suspect_one(blocker, position);
     if (blocker.kind == Kind::NotStarted)
       add_state("not-started", position, {blocker.at}).remarks();
   }
@@ -324,7 +330,14 @@ void Slice::suspect(const std::vector<trace::Blocker>& blockers, std::size_t pos
   while (step < position && holds_alternative<sim::SetLink>(run().action_before(step + 1)) &&
          !sim::begins_line(run(), step + 1))
     ++step;
-  suspect_links(degraded, step);
+  add_narrated(step, LinkRole::Trigger);
+}
+
+void Slice::keep_out_of_opening(std::size_t first) {
+  for (SlicedFact& one : facts_ | std::views::drop(first)) {
+    if (one.part == FactPart::Reason) one.link.weight = FactWeight::Deciding;
+    one.part = std::min(one.part, FactPart::Row);
+  }
 }
 
 // -- the answer
@@ -336,39 +349,29 @@ void Slice::conclude(SlicedFact& outcome) {
   question_.until = std::max(question_.position, run().position());
 }
 
-void Slice::conclude_step(std::size_t step, LinkRole role) {
-  const narration::Answer answer = narration::why(*this, step);
-  question_.found.sentence = answer.text;
-  for (const narration::Cause& cause : answer.causes) {
-    if (cause.position == step) continue;
-    const sim::Action action = run().action_before(cause.position);
-    const bool is_command = holds_alternative<sim::Submit>(action) &&
-                            sim::submitted<client::PauseWatch>(action) == nullptr;
-    SlicedFact& fact = add_narrated(
-        cause.position, narration::is_act_of_people(action) ? LinkRole::Trigger : LinkRole::Spread);
-    if (!is_command) continue;
-    fact.as(LinkRole::Setup).link.group = FactGroup::Sent;
-    if (const auto* call = sim::submitted<client::BeginCall>(action))
-      fact.link.label = narration::request_label(world(), call->request);
-    if (const auto* watch = sim::submitted<client::BeginWatch>(action))
-      fact.link.label = narration::cut("watch " + narration::shown_key(watch->request.key));
-  }
-  SlicedFact none;
-  SlicedFact& outcome = step == 0 ? none : add_narrated(step, role);
-  // The reason for a panic is general, and does not say who stopped.
-  if (std::ranges::any_of(outcome.link.about.members, [&](std::uint32_t no) {
-        return no != 0 && no <= world_at(step).member_count() &&
-               narration::panic_reason(world_at(step).member(no).panic_text()) == answer.text;
-      }))
-    question_.found.sentence = text("{} {}", outcome.link.sentence, answer.text);
-  conclude(outcome);
+const WhyLink& Slice::conclude_step(std::size_t step, LinkRole role) {
+  conclude(add_narrated(step, role));
+  follow_step(*this, step);
+  // The headline has said that the leader steps down.
+  std::erase_if(facts_, [&](const SlicedFact& one) {
+    return one.link.step == step && one.link.group == FactGroup::Deposed;
+  });
+  const sim::Action action = run().action_before(step);
+  const narration::StepScene scene(world_at(step - 1), action, world_at(step));
+  if (scene.member != 0 && scene.member <= scene.after.member_count() && scene.is == nullptr)
+    step_reason_ = panic_reason(scene.after.member(scene.member).panic_text());
+  const std::vector<narration::MatchedSentence> rows = narration::spoken_of(scene);
+  if (step_reason_.empty() && !rows.empty() &&
+      !std::ranges::contains(facts_, FactPart::Reason, &SlicedFact::part))
+    step_reason_ = rows.front().values.fill(rows.front().row->because);
+  return outcome_->link;
 }
 
 // A fact that was found on two ways keeps the larger of its two parts.
 void Slice::drop_repeats() {
   std::deque<SlicedFact> kept;
   for (SlicedFact& one : facts_) {
-    if (is_repeat(one, *outcome_)) continue;
+    if (outcome_ && is_repeat(one, *outcome_)) continue;
     const auto known =
         std::ranges::find_if(kept, [&](const SlicedFact& other) { return is_repeat(one, other); });
     if (known == kept.end()) {
@@ -381,48 +384,58 @@ void Slice::drop_repeats() {
   facts_ = std::move(kept);
 }
 
-std::string Slice::opening() {
-  std::vector<SlicedFact*> chosen;
+std::vector<SlicedFact*> Slice::opening_facts() {
+  std::vector<SlicedFact*> out;
   for (const auto& [part, limit] : {std::pair(FactPart::Reason, kMaxReasonsInOpening),
                                     std::pair(FactPart::Remark, kMaxRemarksInOpening)}) {
     std::size_t count = 0;
     for (SlicedFact& one : facts_) {
-      if (one.part == part && one.kind != nullptr && count++ < limit) chosen.push_back(&one);
+      if (one.part == part && !one.words.empty() && count++ < limit) out.push_back(&one);
     }
   }
-  std::vector<std::string> sentences{outcome_->kind == nullptr
-                                         ? question_.found.sentence
-                                         : opening_clause(*outcome_, outcome_->link, false)};
-  for (SlicedFact* one : chosen) {
-    one->link.weight = FactWeight::InOpening;
-    // `trace` words a member's check as a whole sentence.
-    const bool is_because = one == chosen.front() && one->part == FactPart::Reason &&
-                            outcome_->kind != nullptr && one->kind != &KindName("checked").row();
-    if (is_because) {
-      sentences.front() += ", because " + opening_clause(*one, outcome_->link, true);
-    } else {
-      sentences.push_back(opening_clause(*one, outcome_->link, false));
-    }
-    if (!one->kind->rule.empty()) sentences.emplace_back(one->kind->rule);
-  }
-  if (outcome_->kind != nullptr && !outcome_->kind->rule.empty())
-    sentences.emplace_back(outcome_->kind->rule);
-  for (std::string& one : sentences) {
-    if (!one.ends_with('.')) one = as_sentence(std::move(one));
-  }
-  return joined(sentences, " ");
+  return out;
 }
 
-WhyQuestion Slice::take_question() {
+std::string Slice::opening() {
+  const WhyLink& end = outcome_->link;
+  std::vector<SlicedFact*> chosen = opening_facts();
+  for (SlicedFact* one : chosen) one->link.weight = FactWeight::InOpening;
+  std::vector<std::string> out;
+  const auto add_rule = [&](const SlicedFact& one) {
+    if (one.kind != nullptr && !one.kind->rule.empty()) out.emplace_back(one.kind->rule);
+  };
+  OpeningOrder order;
+  if (outcome_->words.empty()) {
+    // The question about a step quotes its headline.
+    if (!holds_alternative<StepTopic>(question_.topic)) out.push_back(end.sentence);
+    if (!step_reason_.empty()) out.push_back(step_reason_);
+  } else if (chosen.empty() || chosen.front()->part != FactPart::Reason) {
+    out.push_back(as_sentence(opening_clause(*outcome_, end, false)));
+  } else {
+    out.push_back(as_sentence(text("{}, because {}", opening_clause(*outcome_, end, false),
+                                   opening_clause(*chosen.front(), end, true))));
+    add_rule(*chosen.front());
+    order.connective_of(*chosen.front());
+    chosen.erase(chosen.begin());
+  }
+  for (const SlicedFact* one : chosen) {
+    out.push_back(
+        as_sentence(text("{}{}", order.connective_of(*one), opening_clause(*one, end, false))));
+    add_rule(*one);
+  }
+  add_rule(*outcome_);
+  return joined(out, " ");
+}
+
+std::vector<WhyLink> Slice::take_facts() {
   drop_repeats();
-  question_.found.sentence = opening();
-  std::vector<WhyLink>& out = question_.found.links;
+  std::vector<WhyLink> out;
   std::size_t reasons = 0;
   for (SlicedFact& one : facts_) {
     if (one.link.step == 0) continue;
     if (one.part == FactPart::Reason && ++reasons <= kMaxReasonsInOpening + 1)
       one.link.weight = std::max(one.link.weight, FactWeight::Deciding);
-    if (one.part == FactPart::Detail || one.link.step > question_.position)
+    if (one.part == FactPart::Detail || (outcome_ && one.link.step > outcome_->link.step))
       one.link.weight = FactWeight::Detail;
     out.push_back(std::move(one.link));
   }
@@ -431,6 +444,13 @@ WhyQuestion Slice::take_question() {
   std::ranges::stable_sort(out, {}, [](const WhyLink& one) {
     return std::tuple(one.step, one.role > LinkRole::Trigger, one.is_of_state);
   });
+  return out;
+}
+
+WhyQuestion Slice::take_question() {
+  drop_repeats();
+  question_.found.sentence = opening();
+  std::vector<WhyLink>& out = question_.found.links = take_facts();
   if (question_.position == 0) {
     // Before the first step, there is nothing that a replay could leave out.
     question_.outcome = {};

@@ -46,7 +46,8 @@ struct SlicedFact {
   SlicedFact& in_view(std::string_view panel);
   SlicedFact& cites(const std::optional<GuardRecord>& condition);
 
-  const FactKind* kind = nullptr;  // not state; null if narration has the words
+  const FactKind* kind = nullptr;  // not state; null unless fact_kinds.h has the words
+  std::string_view words = {};     // of its kind; empty if narration has them
   WhyLink link;
   Part part = Part::Row;
 };
@@ -123,23 +124,33 @@ class Slice : public trace::RunPast {
   };
   SlicedFact& add_wait(KindName kind, Stretch stretch, FactPlaces places,
                        narration::Operands operands = {});
-  // The fact that the step's headline words. requires: step != 0
+  // A member's check, whose words stand beside the code that finds its operands.
+  SlicedFact& add_check(narration::WordedFact check, std::size_t step, std::uint32_t member,
+                        std::string_view panel = fact_kinds::kTrace);
+  // The fact that the step's headline words, or that of the whole fault which the step ends. requires: step != 0
   SlicedFact& add_narrated(std::size_t step, LinkRole role = LinkRole::Spread);
   // The faults and commands behind blockers that are in force at `position`.
   void suspect(const std::vector<trace::Blocker>& blockers, std::size_t position);
+  std::size_t fact_count() const { return facts_.size(); }
+  // The facts from this one on keep their rows, but the opening does not have them.
+  void keep_out_of_opening(std::size_t first);
+
   // Makes the fact the outcome. Its step becomes the question's position.
   void conclude(SlicedFact& outcome);
-  // The same for a step's own fact, whose reason narration has.
-  void conclude_step(std::size_t step, LinkRole role = LinkRole::Outcome);
+  // The same for a step's own fact, which it follows and returns. requires: step != 0
+  const WhyLink& conclude_step(std::size_t step, LinkRole role = LinkRole::Outcome);
   // requires: there is an outcome
   WhyQuestion take_question();
+  // The facts in the order of their steps, for an answer that has another outcome.
+  std::vector<WhyLink> take_facts();
 
  private:
   void expect_result(ResultOutcome outcome);
-  void suspect_links(const std::vector<trace::Blocker>& links, std::size_t step);
-  void suspect_one(const trace::Blocker& blocker, const std::vector<trace::Blocker>& all,
-                   std::size_t position);
+  SlicedFact& add_worded(const FactKind& row, std::size_t step, FactPlaces places,
+                         narration::Operands operands);
+  void suspect_one(const trace::Blocker& blocker, std::size_t position);
   void drop_repeats();
+  std::vector<SlicedFact*> opening_facts();
   std::string opening();
 
   ProgressCallback progress_callback_;
@@ -148,6 +159,7 @@ class Slice : public trace::RunPast {
   std::shared_ptr<flow::RunFlow> flow_;  // never compared
   std::deque<SlicedFact> facts_;
   std::optional<SlicedFact> outcome_;
+  std::string step_reason_;  // what narration gives as the reason for any step like the outcome
 };
 
 }  // namespace orrery::explain

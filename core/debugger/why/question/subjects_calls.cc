@@ -46,12 +46,6 @@ std::optional<TracedRequest> before_retry(TracedRequest request, const client::C
   return std::nullopt;
 }
 
-bool is_timeout_error(Errc code) {
-  return code == Errc::Timeout || code == Errc::TimeoutLeaderFail ||
-         code == Errc::TimeoutConnectionLost || code == Errc::TimeoutWaitApplied ||
-         code == Errc::LeaderTransferTimeout;
-}
-
 // The lease that the call was granted, if it is gone although no client has revoked it. Otherwise 0.
 LeaseId lease_lost_by(const sim::World& world, const client::Call* call) {
   if (call == nullptr || !call->answer || call->answer->error) return {};
@@ -65,9 +59,7 @@ LeaseId lease_lost_by(const sim::World& world, const client::Call* call) {
 // The write that gave the first key of a false compare its state.
 void follow_false_compare(Slice& slice, const FollowedRequest& followed) {
   const LoggedWrite applied = write_of_step(slice, followed.trace.deciding_step);
-  slice.add("checked", applied.step, {applied.member}, {{"check", followed.trace.cause}})
-      .in_view("transaction")
-      .decides();
+  if (SlicedFact* compare = add_compare(slice, applied.step)) compare->decides();
   const server::VolatileState* memory =
       sim::find_running(slice.world_at(applied.step - 1), applied.member);
   for (const rpc::Compare& compare : get<rpc::TxnRequest>(followed.request.request).compare) {
@@ -119,11 +111,9 @@ void follow_success(Slice& slice, const FollowedRequest& followed, const client:
   const auto* put = get_if<rpc::PutRequest>(&request);
   const auto* erase = get_if<rpc::DeleteRangeRequest>(&request);
   if (put != nullptr && follow_detachment(slice, put->key, followed.trace.revision)) return;
-  if (const auto& txn = followed.trace.txn; txn && !txn->sentence.empty()) {
-    slice.add("checked", txn->step, {txn->member}, {{"check", txn->sentence}})
-        .in_view("transaction")
-        .decides();
-  }
+  if (SlicedFact* compare =
+          followed.trace.txn ? add_compare(slice, followed.trace.txn->step) : nullptr)
+    compare->decides();
   if (holds_alternative<rpc::LeaseRequest>(request)) follow_lease_call(slice, request, call);
   if (can_ask && trace::message_in<rpc::StatusRequest, rpc::MaintenanceRequest>(request) != nullptr)
     follow_file_size(slice, attempt.member);
@@ -142,9 +132,7 @@ void follow_success(Slice& slice, const FollowedRequest& followed, const client:
   if (erase != nullptr && followed.trace.revision != 0)
     slice.add_state("tombstones", 0, {}).remarks();
   if (const auto& check = followed.trace.permissions; check && !followed.request.user.empty()) {
-    slice.add("checked", check->step, {check->member}, {{"check", check->sentence}})
-        .in_view("auth")
-        .remarks();
+    if (SlicedFact* fact = add_permission_check(slice, check->step)) fact->remarks();
   }
   if (const trace::Milestone* committed = attempt.find(TraceStage::Committed, slice.position()))
     slice.add_narrated(committed->step);

@@ -267,8 +267,10 @@ void ask_about_commit(Slice& slice, std::uint32_t member, Index index) {
   const server::VolatileState* memory = sim::find_running(slice.world_at(step), no);
   if (step == 0) return slice.conclude(slice.add("committed-before", 0, {no}, {{"entry", index}}));
   if (slice.flow() == nullptr || !memory->raft.is_leader() ||
-      memory->raft.log().first_index() > index)
-    return slice.conclude_step(step);
+      memory->raft.log().first_index() > index) {
+    slice.conclude_step(step);
+    return;
+  }
   const raftpb::Entry& entry = memory->raft.log().at(index);
   slice.conclude(slice.add("entry-committed", step, {no}, {{"entry", index}}));
   follow_replication(slice, no, {entry.term, index}, step);

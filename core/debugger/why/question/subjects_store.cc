@@ -71,7 +71,9 @@ void ask_about_sent_snapshot(Slice& slice, std::size_t arrival) {
   slice.expect(SnapshotSentOutcome{no, snapshots_sent_to(slice.world_at(arrival), no) - 1});
   slice
       .add("log-dropped", dropped, {leader, no},
-           {{"entry", needed}, {"kept", then.settings_of(leader).snapshots.catch_up_entries}})
+           {{"entry", needed},
+            {"first", sender == nullptr ? needed + 1 : sender->raft.log().first_index()},
+            {"kept", then.settings_of(leader).snapshots.catch_up_entries}})
       .decides();
   if (no > then.member_count()) {
     slice.add_state("not-joined", 0, {no}).decides();

@@ -462,7 +462,7 @@ Result<void> ask_about_external_watch(Slice& slice, const WatchTopic& topic) {
   if (has_ended) {
     follow_watch_end(slice, *followed, "the watch");
   } else {
-    slice.add_state("checked", slice.position(), {}, {{"check", followed->trace.cause}}).decides();
+    follow_external_watcher(slice, request);
     slice.suspect(followed->trace.blockers, followed->trace.blocked_at);
   }
   return {};

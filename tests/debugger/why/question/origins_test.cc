@@ -134,7 +134,8 @@ TEST(Origins, ASlowRequestNamesItsLongestWaitAndTheFaultBehindIt) {
   EXPECT_THAT(question.found.sentence, HasSubstr("on 1 of 3 disks"));
   EXPECT_THAT(facts_of("link all latency 20ms\nput a 1", "slow"),
               HasSubstr("links between the members add 20 ms of latency"));
-  EXPECT_THAT(facts_of("crash n1\nget a --via n2", "request"), HasSubstr("Trigger: n1 crashes"));
+  EXPECT_THAT(facts_of("crash n1\nget a --via n2", "request"),
+              HasSubstr("Trigger: The leader n1 crashes"));
   EXPECT_THAT(facts_of("disk n3 slow 50ms\nput a 1", "slow"), Not(HasSubstr("Trigger")));
 }
 
@@ -225,7 +226,7 @@ TEST(Origins, ARejectedTokenNamesTheOneThingThatEndedIt) {
   get.key = Blob("a");
   run.send_externally(client::ExternalClientRequest{1, 1, get, token});
   const WhyQuestion question = run.ask("request c9:1");
-  EXPECT_THAT(question.found.sentence, HasSubstr("n1 has restarted since the login"));
+  EXPECT_THAT(question.found.sentence, HasSubstr("n1 had restarted since the login"));
 }
 
 TEST(Origins, ADenialSaysWhatTheRolesPermitOrWhoRevokedIt) {

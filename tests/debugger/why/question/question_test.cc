@@ -193,8 +193,8 @@ TEST(Question, AnElectionNamesTheLostLeaderTheRivalAndTheTimeouts) {
   EXPECT_THAT(question.found.sentence,
               AllOf(HasSubstr("the leader n1 stopped"), HasSubstr("n2 refused n3 its vote"),
                     HasSubstr("n2's election timeout fired")));
-  EXPECT_THAT(chain_of(question),
-              AllOf(HasSubstr("Trigger: n1 crashes"), HasSubstr("the votes of n2 and n3")));
+  EXPECT_THAT(chain_of(question), AllOf(HasSubstr("Trigger: The leader n1 crashes"),
+                                        HasSubstr("the votes of n2 and n3")));
   EXPECT_THAT(run.ask("not n3").found.sentence, HasSubstr("n2 refused n3 its vote"));
   EXPECT_EQ(run.ask(text("{}", question.position)).text, question.text);
   EXPECT_EQ(AskedRun("run 4s").check(question), "n1 stays the leader");
@@ -218,7 +218,7 @@ TEST(Question, NoLeaderIsToldFromAnElectionThatIsYetToCome) {
   const WhyQuestion question = run.ask("leader");
   EXPECT_EQ(question.text, "Why is there no leader?");
   EXPECT_THAT(chain_of(question),
-              AllOf(HasSubstr("Trigger: n1 crashes"), HasSubstr("Trigger: n2 crashes")));
+              AllOf(HasSubstr("Trigger: The leader n1 crashes"), HasSubstr("Trigger: n2 crashes")));
 }
 
 TEST(Question, APanicAfterAWipeNamesTheLostEntries) {

@@ -12,11 +12,11 @@ import re
 import sys
 import tempfile
 from collections import Counter
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
 from typing import Any
 
-from console import Console, Refused
+from console import LABS, Console, Refused
 from fact_checks import CHECKS, WAITS, Fact, is_true
 from random_runs import ScriptWriter, function_of, questions
 from record import Record
@@ -30,6 +30,7 @@ WITHOUT_MEMBER_STATE = {"watch-received"}
 @dataclass
 class Tally:
     answers: int = 0
+    violations: int = 0
     facts: Counter[str] = field(default_factory=Counter)
     planted: Counter[str] = field(default_factory=Counter)
     noticed: Counter[str] = field(default_factory=Counter)
@@ -43,12 +44,13 @@ class Tally:
 
     def check(self, run: Record, answer: dict[str, Any], place: str) -> None:
         self.answers += 1
+        self.violations += any(one["kind"] in ("violated", "panicked") for one in answer["facts"])
         cleared = {one["step"] for one in answer["not_causes"]}
         for link in answer["links"]:
             if link["role"] == "Trigger" and link["step"] in cleared:
                 self.failures.append(f"{place}: step {link['step']} is both cleared and a trigger")
         for one in answer["facts"]:
-            fact = Fact(run, *(one[key] for key in ("kind", "step", "last_step", "time", "until", "at", "to", "operands")))
+            fact = Fact(run, *(one[key.name] for key in fields(Fact)[1:]))
             self.facts[fact.kind] += 1
             if not is_true(fact):
                 self.failures.append(f"{place}: the states contradict {one}")
@@ -77,11 +79,18 @@ def check_random(tally: Tally, console: Console, seed: int) -> None:
     script = ScriptWriter(seed).lines()
     console.play(script)
     run = Record(console)
-    for question in questions(run, random.Random(seed))[:QUESTIONS_OF_A_RUN]:
+    violated = ["violation"] if run.has_violation() else []
+    for question in violated + questions(run, random.Random(seed))[:QUESTIONS_OF_A_RUN]:
         try:
             tally.check(run, ask(console, run.end, question), f"seed {seed}, why {question}")
         except Refused:
             continue  # the run has no such thing
+
+
+def check_museum(tally: Tally, console: Console, script: Path) -> None:
+    console.play([f"include {script}"])
+    if (run := Record(console)).has_violation():
+        tally.check(run, ask(console, run.end, "violation"), script.name)
 
 
 def main() -> int:
@@ -91,6 +100,7 @@ def main() -> int:
     parser.add_argument("--runs", type=int, default=8, help="how many random runs")
     parser.add_argument("--no-staged", action="store_true", help="leave out the runs of staged_runs.txt")
     parser.add_argument("--staged", type=int, metavar="N", help="play only N of them, which --first chooses")
+    parser.add_argument("--museum", action="store_true", help="also ask about the violation of each script of the museum")
     options = parser.parse_args()
     chosen = [] if options.no_staged else list(staged_runs())
     if options.staged is not None:
@@ -101,6 +111,11 @@ def main() -> int:
             console = Console(options.orrery, Path(folder), staged.function)
             check_staged(tally, console, staged)
             console.close()
+        for script in sorted(LABS.glob("museum/*.crank")) if options.museum else []:
+            if not script.stem.endswith("-fixed") and "violations(" in script.read_text(encoding="utf-8"):
+                console = Console(options.orrery, Path(folder))
+                check_museum(tally, console, script)
+                console.close()
         for seed in range(options.first, options.first + options.runs):
             console = Console(options.orrery, Path(folder), function_of(seed))
             check_random(tally, console, seed)
@@ -109,7 +124,7 @@ def main() -> int:
     tally.failures += [f"the check of {kind} notices no wrong operand" for kind in blind]
     checked = sum(count for kind, count in tally.facts.items() if kind in CHECKS or kind in WAITS)
     print(*tally.failures, sep="\n")
-    print(f"{tally.answers} answers with {tally.facts.total()} facts of {len(tally.facts)} kinds")
+    print(f"{tally.answers} answers, {tally.violations} of them about violations, with {tally.facts.total()} facts of {len(tally.facts)} kinds")
     print(f"{checked} facts had their operands checked, and the others only their time; {len(tally.failures)} failures")
     return 1 if tally.failures or not checked else 0
 

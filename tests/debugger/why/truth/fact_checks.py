@@ -23,6 +23,7 @@ class Fact:
     at: str
     to: str
     operands: dict[str, Any]
+    subject: str
 
     def __getitem__(self, name: str) -> int:
         return int(self.operands[name])
@@ -144,6 +145,34 @@ def lacks_entry(fact: Fact) -> bool:
     return fact.after.applied == fact["applied"] < fact["entry"] <= max(one.last for one in fact.running)
 
 
+def auth_revision(fact: Fact, position: int) -> int:
+    return int(fact.run.value(position, fact.at, "auth_revision"))
+
+
+def was_applied_before(fact: Fact) -> bool:
+    crash = max(step for step in fact.run.steps(f"crash {fact.at}") if step < fact.step)
+    return fact.before.applied < fact["entry"] <= fact.run.member(crash - 1, fact.at).applied
+
+
+def cuts_links(fact: Fact) -> bool:
+    cuts = fact.run.actions[max(0, fact.step - fact["count"]) + 1 : fact.step + 1]
+    return len(cuts) == fact["count"] and all(one.startswith("cut ") for one in cuts)
+
+
+def has_copies(fact: Fact) -> bool:
+    term = fact.run.entry_term(fact.step - 1, fact.at, fact["entry"])
+    holders = re.findall(r"n\d", fact.operands["others"])
+    return term is not None and all(fact.run.entry_term(fact.step, one, fact["entry"]) == term for one in holders)
+
+
+def has_own_state(fact: Fact) -> bool:
+    """The value that differs from the run with the fix, if `show members` has it."""
+    after = fact.after
+    values = {"revision": after.revision, "term": after.term, "commit index": after.commit, "applied index": after.applied}
+    own = str(values.get(fact.operands["state"], fact.operands["here"]))
+    return bool(own == fact.operands["here"] != fact.operands["there"])
+
+
 def is_of_client(fact: Fact) -> bool:
     return bool(re.search(rf"\b{fact.at}\b", fact.action))
 
@@ -166,6 +195,25 @@ CHECKS: dict[str, Callable[[Fact], bool]] = {
     "leader-of-wait": lambda f: f.after.lead == f.to,
     **dict.fromkeys(("leader-crashed", "leader-paused"), lambda f: f.before.role == "leader" and f.at in f.action),
     "voters-unheard": lambda f: f["voters"] == f.voters and 0 < f["heard"] <= f.voters // 2,
+    "links-cut": cuts_links,
+    "crashed-compacting": lambda f: (
+        f.action.startswith(f"crash {f.at}") and int(f.run.detail(f.step - 1, f.at, "compacted")) == f["revision"]
+    ),
+    # -- the checks of a member
+    "revision-compacted": lambda f: 0 != f["asked"] <= f["revision"] == f.compacted,
+    "revision-future": lambda f: f["asked"] > f["revision"] == f.before.revision,
+    "key-missing": lambda f: f["revision"] == f.before.revision,
+    "learner-behind": lambda f: f["match"] < f["last"] <= f.before.last,
+    "apply-gap": lambda f: f["applied"] == f.before.applied and f["applied"] + f["limit"] < f["commit"] <= f.before.commit,
+    "auth-revision-old": lambda f: f["asked"] != f["auth-revision"] == auth_revision(f, f.step - 1),
+    # -- violations
+    "ran": lambda f: f.action.startswith(f"{f.at} "),
+    **dict.fromkeys(("violated", "panicked"), lambda f: f"{f.subject}:" in f.run.shown(f.step, "violations")),
+    "fix-changes": has_own_state,
+    "applied-again": lambda f: was_applied_before(f) and (f.before.revision, f.after.revision) == (f["before"], f["revision"]),
+    "auth-applied-again": lambda f: (
+        was_applied_before(f) and (auth_revision(f, f.step - 1), auth_revision(f, f.step)) == (f["before"], f["auth-revision"])
+    ),
     # -- leases
     "lease-ran-out": lambda f: has_ttl(f) and f.action.startswith(f"run {f.at} lease"),
     "lease-early": has_ttl,
@@ -224,6 +272,9 @@ CHECKS: dict[str, Callable[[Fact], bool]] = {
     "log-state": lambda f: (f.after.last, f.after.commit, f.after.applied) == (f["last"], f["commit"], f["applied"]),
     "behind": lambda f: f.after.applied == f["applied"] < f["newer"] == f.run.member(f.step, f.to).applied,
     "commit-forgotten": has_forgotten,
+    "entry-copies": has_copies,
+    "entry-gone": lambda f: f.before.commit < f["entry"] <= f.before.last and not f.after.is_up,
+    "log-dropped": lambda f: f["entry"] < f["first"] <= f.after.last + 1,
     "down": lambda f: not f.after.is_up,
     "exited": lambda f: not f.after.is_up,
 }

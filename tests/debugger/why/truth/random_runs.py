@@ -17,6 +17,18 @@ FUNCTIONS = {
     "search-first": "",
     "survivors-exact": "",
 }
+# Rules that these runs often miss, so that there are violations to ask about.
+RULES = [
+    "election_quorum",
+    "commit_quorum",
+    "election_restriction",
+    "save_consistent_index",
+    "read_index_quorum",
+    "revoke_deletes_keys",
+    "watch_replays_history",
+    "skip_applied_entries",
+    "reply_after_apply",
+]
 
 
 def function_of(seed: int) -> str:
@@ -68,6 +80,8 @@ class ScriptWriter:
         flags.append(self.random.choice(["", "", "--as v3.4", "--as v3.5"]))
         if self.random.random() < 0.4:
             flags.append("--snapshot-count 5 --snapshot-catchup-entries 2")
+        if self.seed % 5 == 3:
+            flags.append(f"--without {RULES[self.seed // 5 % len(RULES)]}")
         return " ".join(flags)
 
     def value(self) -> str:

@@ -74,6 +74,9 @@ class Record:
         changes = [one for one in self.actions[: position + 1] if one in (f"cut {link}", f"mend {link}")]
         return bool(changes) and changes[-1].startswith("cut")
 
+    def has_violation(self) -> bool:
+        return self.shown(self.end, "print violations").strip() != "0"
+
     def steps(self, pattern: str) -> list[int]:
         """The steps whose action begins with the pattern."""
         return [step for step, action in enumerate(self.actions) if re.match(pattern, action)]

@@ -19,11 +19,10 @@
 #include "script/requests/client_submission.h"
 #include "sim/world_lookups.h"
 #include "trace/result/client_harm.h"
-#include "why/answer_chain.h"
 #include "why/answer_json.h"
+#include "why/answer_parts.h"
+#include "why/fact_identity.h"
 #include "why/question/world_facts.h"
-#include "why/step_link.h"
-#include "why/steps/why.h"
 
 namespace orrery::script {
 namespace {
@@ -62,29 +61,26 @@ std::string explained(std::string_view what, const sim::Explanation& explanation
   return out;
 }
 
-// The sentence, its reason, and the steps that led there. For an error, the reason comes first.
-std::string step_lines(const sim::Timeline& timeline, std::size_t step) {
-  const narration::Answer answer = narration::why(timeline, step);
-  if (answer.causes.empty()) return {};
-  const std::string& cause_text = answer.causes.back().text;
-  std::string out = answer.names_fact ? text("\n  {} {}", answer.text, cause_text)
-                                      : text("\n  {} {}", cause_text, answer.text);
-  for (std::size_t i = 0; i + 1 < answer.causes.size(); ++i) {
-    const narration::Cause& one = answer.causes[i];
-    out += text("\n    step {}: {}", one.position, one.text);
+// The step's sentence, its reason, and the facts that led there. No replay has tested them.
+std::string step_lines(sim::Timeline timeline, explain::WhyQuestion question) {
+  const explain::WhyAnswer answer = explain::answer_without_tests(timeline, std::move(question));
+  if (answer.links.empty()) return {};
+  // The opening of any other question begins with its outcome.
+  const bool is_of_step = holds_alternative<explain::StepTopic>(answer.question.topic) &&
+                          holds_alternative<explain::NoOutcome>(answer.question.outcome);
+  std::string out =
+      text("\n  {}{}", is_of_step ? answer.links.back().sentence + " " : "", answer.sentence);
+  for (const explain::WhyLink& one : std::span(answer.links).first(answer.links.size() - 1)) {
+    if (!explain::repeats_opening(one)) out += text("\n    step {}: {}", one.step, one.sentence);
   }
-  std::vector<std::size_t> steps;
-  steps.reserve(answer.causes.size());
-  for (const narration::Cause& one : answer.causes) steps.push_back(one.position);
-  for (const explain::WhatIfOffer& one : explain::what_if_offers(timeline, steps)) {
+  for (const explain::WhatIfOffer& one : answer.what_if)
     out += text("\n  {} {}", one.question, one.command);
-  }
   return out;
 }
 
 // Puts an answer below the line of its step.
 std::string indented_answer(const explain::WhyAnswer& answer) {
-  std::string out = "\n  " + explain::to_text(answer);
+  std::string out = "\n  " + explain::to_text(answer) + explain::margins_text(answer);
   out.pop_back();
   return out;
 }
@@ -148,7 +144,10 @@ std::string understood_line(const explain::Readings& readings) {
 }
 
 // Adds the keys about the readings to an answer's object.
-std::string with_readings(const explain::WhyAnswer& answer, const explain::Readings& readings) {
+std::string with_readings(const Interpreter& on, explain::WhyAnswer answer,
+                          const explain::Readings& readings) {
+  if (!answer.links.empty())
+    explain::identify_facts(on.timeline(), on.scenario_replays().get(), answer);
   explain::AnswerJson out = explain::json_of(answer);
   auto others = explain::AnswerJson::array();
   for (std::size_t i = readings.is_sure() ? 1 : 0; i < readings.all.size(); ++i)
@@ -160,19 +159,50 @@ std::string with_readings(const explain::WhyAnswer& answer, const explain::Readi
   return explain::json_line(out);
 }
 
+void say_answer(Interpreter& on, const explain::WhyAnswer& answer, AnswerFormat format,
+                const explain::Readings& readings) {
+  std::string out = understood_line(readings);
+  out +=
+      format == AnswerFormat::Details ? explain::to_text(answer) : explain::to_brief_text(answer);
+  say_explanation(on, out);
+}
+
+void say_rest(Interpreter& on, const explain::WhyAnswer& answer,
+              const explain::Readings& readings) {
+  std::string out = explain::margins_text(answer);
+  if (!out.empty()) out.insert(0, "\n");
+  if (readings.all.size() > 1)
+    out += text("Other questions:{}\n", reading_lines(std::span(readings.all).subspan(1)));
+  on.say_prose(Piece::Wording::Free, with_escapes(out));
+}
+
 Result<void> print_answer(Interpreter& on, const Result<explain::WhyAnswer>& answer,
                           AnswerFormat format, const explain::Readings& readings = {}) {
   if (!answer) return fail(answer.error());
   if (format == AnswerFormat::Json) {
-    on.print(with_readings(*answer, readings));
+    on.print(with_readings(on, *answer, readings));
   } else {
-    std::string out = format == AnswerFormat::Details ? explain::to_text(*answer)
-                                                      : explain::to_brief_text(*answer);
-    out = understood_line(readings) + out;
-    if (readings.all.size() > 1)
-      out += text("Other questions:{}\n", reading_lines(std::span(readings.all).subspan(1)));
-    say_explanation(on, out);
+    say_answer(on, *answer, format, readings);
+    say_rest(on, *answer, readings);
   }
+  return {};
+}
+
+// The search for the margins can take longer than all other replays, so a front end may show the answer meanwhile.
+Result<void> print_answer_early(Interpreter& on, const explain::WhyTopic& topic,
+                                AnswerFormat format, const explain::Readings& readings) {
+  constexpr std::size_t kStepsPerSlice = 100;
+  const ProgressCallback progress = on.progress_callback();
+  auto question = explain::ask_why(on.timeline(), topic, progress);
+  if (!question) return fail(question.error());
+  explain::WhyJob job(on.timeline(), *std::move(question), why_options(on));
+  while (!job.answer().is_complete && progress.lasts(0, 0)) job.advance(kStepsPerSlice, progress);
+  if (!job.answer().is_complete) return on.stopped();
+  explain::WhyAnswer answer = job.answer();
+  add_program_lines(on, answer);
+  say_answer(on, answer, format, readings);
+  while (!job.is_done() && progress.lasts(0, 0)) job.advance(kStepsPerSlice, progress);
+  say_rest(on, job.answer(), readings);
   return {};
 }
 
@@ -212,7 +242,7 @@ Result<void> why_step(Interpreter& on, std::size_t step, AnswerFormat format) {
     if (!answer) return fail(answer.error());
     what += indented_answer(*answer);
   } else {
-    what += step_lines(on.timeline(), step);
+    what += step_lines(on.timeline(), *std::move(question));
   }
   say_explanation(on, explained(what, as_shown(on, before.explain(action))));
   return {};
@@ -236,7 +266,8 @@ std::string action_lines(Interpreter& on, const std::string& query) {
 
 // This is no error, so a script goes on. Its JSON is an empty answer, with the candidates as the other readings.
 void ask_back(Interpreter& on, const explain::Readings& readings, AnswerFormat format) {
-  if (format == AnswerFormat::Json) return on.print(with_readings(explain::WhyAnswer(), readings));
+  if (format == AnswerFormat::Json)
+    return on.print(with_readings(on, explain::WhyAnswer(), readings));
   say_explanation(
       on, text("{}Which question do you mean? {}{}\n", absence_line(readings),
                explain::as_sentence(explain::doubt_text(readings)), reading_lines(readings.all)));
@@ -266,7 +297,10 @@ Result<void> why_question(Interpreter& on, const std::string& words, AnswerForma
     say_explanation(on, understood_line(*readings));
     return why_step(on, step->step, format);
   }
-  return print_answer(on, answer_about(on, readings->all.front().topic), format, *readings);
+  const explain::WhyTopic& topic = readings->all.front().topic;
+  if (format != AnswerFormat::Json && topic != explain::WhyTopic(explain::ViolationTopic{}))
+    return print_answer_early(on, topic, format, *readings);
+  return print_answer(on, answer_about(on, topic), format, *readings);
 }
 
 // A question takes the rest of the line, including the flags, and the comment after a step's number.

@@ -1,18 +1,16 @@
-// Explains in one sentence why a member panicked.
+#include "why/question/panic_reasons.h"
+
 #include <array>
 
-#include "why/steps/failure_reasons.h"
-#include "why/steps/why.h"
-
-namespace orrery::narration {
+namespace orrery::explain {
 namespace {
 
-struct Panic {
+struct KnownPanic {
   std::string_view part;  // a substring of the panic message
   std::string_view text;
 };
 
-constexpr auto kPanics = std::to_array<Panic>({
+constexpr auto kPanics = std::to_array<KnownPanic>({
     // The rest of this message is the user's, and may quote any of the others.
     {"failpoint panic: ", ""},
     {"tocommit(",
@@ -31,16 +29,10 @@ constexpr auto kPanics = std::to_array<Panic>({
 }  // namespace
 
 std::string_view panic_reason(std::string_view message) {
-  for (const Panic& one : kPanics) {
+  for (const KnownPanic& one : kPanics) {
     if (message.contains(one.part)) return one.text;
   }
   return {};
 }
 
-bool explains_panic(const StepScene& s, SentenceValues& v) {
-  const std::string_view reason = panic_reason(s.after.member(s.member).panic_text());
-  v.set("reason-why", std::string(reason));
-  return !reason.empty();
-}
-
-}  // namespace orrery::narration
+}  // namespace orrery::explain

@@ -1,4 +1,4 @@
-// Gives a link of Why? its evidence: the members and items that it names, and the member that shows them.
+// Gives a fact of Why? its evidence: the members and items that its operands name, and the member that shows them.
 #pragma once
 
 #include "narration/evidence.h"
@@ -8,7 +8,7 @@
 namespace orrery::explain {
 
 // requires: `link` is one of the answer's, and the answer is about the timeline's branch
-narration::Evidence evidence_of_link(sim::Timeline timeline, const WhyAnswer& answer,
+narration::Evidence evidence_of_fact(sim::Timeline timeline, const WhyAnswer& answer,
                                      const WhyLink& link);
 
 }  // namespace orrery::explain

@@ -1,8 +1,5 @@
 // Tests that "Why?" explains every kind of narrated sentence, and lists the steps that led to it.
-#include "why/steps/why.h"
-
 #include <algorithm>
-#include <cctype>
 #include <cstdio>
 #include <cstdlib>
 #include <map>
@@ -12,44 +9,26 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "narration/sentence_template.h"
 #include "script/console/show/describe.h"
 #include "tests/debugger/narration/retell.h"
 #include "tests/debugger/narration/special.h"
 #include "tests/debugger/narration/wild.h"
 #include "tests/debugger/script/console/console_fixture.h"
+#include "tests/debugger/why/question/asked_step.h"
 #include "tests/sim/cluster.h"
-#include "why/answer_chain.h"
-#include "why/steps/direct_cause.h"
+#include "why/answer_parts.h"
 
 namespace orrery::narration::testing {
 namespace {
 
 constexpr std::size_t kQueriesPerAnswer = 3;  // times that each answer is asked for
-constexpr std::size_t kMaxAnswerLength = 40;  // of an answer
 constexpr std::size_t kMaxErrors = 30;        // complaints
 
-// "n1", "c2", "entry 6" in a text: what it speaks of.
-std::set<std::string> named_in(std::string_view text) {
-  std::set<std::string> out;
-  std::string before;
-  std::string word;
-  for (const char letter : std::string(text) + " ") {
-    if (std::isalnum(static_cast<unsigned char>(letter)) != 0) {
-      word += letter;
-      continue;
-    }
-    const bool is_number = word.find_first_not_of("0123456789") == std::string::npos;
-    const bool is_party = word.size() > 1 && (word[0] == 'n' || word[0] == 'c') &&
-                          word.find_first_not_of("0123456789", 1) == std::string::npos;
-    if (is_party) out.insert(word);
-    if (!word.empty() && is_number && (before == "entry" || before == "term")) {
-      out.insert(orrery::text("{} {}", before, word));
-    }
-    if (!word.empty()) before = word;
-    word.clear();
-  }
-  return out;
-}
+using explain::UntestedAnswer;
+using explain::WhyLink;
+using explain::testing::all_words;
+using explain::testing::why_step;
 
 // The same for all answers of a kind.
 std::string without_names(std::string text) {
@@ -72,11 +51,9 @@ std::vector<script::StateLine> moment_of(const sim::World& world) {
   return out;
 }
 
-std::vector<explain::WhatIfOffer> offers_of(const sim::Timeline& run, const Answer& answer) {
-  std::vector<std::size_t> steps;
-  steps.reserve(answer.causes.size());
-  for (const Cause& one : answer.causes) steps.push_back(one.position);
-  return explain::what_if_offers(run, steps);
+std::vector<explain::WhatIfOffer> offers_of(const sim::Timeline& run,
+                                            const UntestedAnswer& answer) {
+  return explain::what_if_offers(run, answer.links);
 }
 
 bool is_another_moment(const sim::Timeline& run, std::size_t step) {
@@ -92,16 +69,20 @@ class Asker {
     ASSERT_TRUE(run_.perform(step.action));
     const StepScene scene(step.before, step.action, step.after);
     const auto matches = spoken_of(scene);
-    for (const MatchedSentence& one : matches) on_secondary_sentence(scene, one);
+    for (const MatchedSentence& one : matches) on_secondary_sentence(one);
     if (matches.empty()) return;
-    const std::string kind = without_names(because(scene, matches.front()).text);
-    if (++query_counts_[std::pair(matches.front().row, kind)] > kQueriesPerAnswer) return;
-    const Answer answer = why(run_, step.position);
-    const std::string doubt = doubt_of(answer, step.position);
+    if (++query_counts_[matches.front().row] > kQueriesPerAnswer) return;
+    const explain::WhyQuestion question =
+        explain::question_about(run_, explain::StepTopic{step.position}).value();
+    const UntestedAnswer& answer = question.found;
+    const bool is_of_step = holds_alternative<explain::StepTopic>(question.topic);
+    const std::string doubt = doubt_of(answer, step.position, is_of_step);
     if (!doubt.empty() && errors_.size() < kMaxErrors) {
       errors_.push_back(text("{} [{}] {}", doubt, matches.front().row->kind, answer_text(answer)));
     }
     if (std::getenv("ORRERY_READ") != nullptr) std::puts(answer_text(answer).c_str());
+    // The faults of any other question are only suspects, which its replays test.
+    if (!is_of_step) return;
     for (const explain::WhatIfOffer& one : offers_of(run_, answer)) {
       if (!tried_.insert(std::pair(matches.front().row, without_names(one.question))).second)
         continue;
@@ -118,52 +99,34 @@ class Asker {
 
  private:
   // Some are only told behind another one.
-  void on_secondary_sentence(const StepScene& scene, const MatchedSentence& one) {
+  void on_secondary_sentence(const MatchedSentence& one) {
     if (!answered_.insert(one.row).second) return;
-    const std::string answer = because(scene, one).text;
+    const std::string answer = one.values.fill(one.row->because);
     if (answer.empty() || answer.find('{') != std::string::npos) {
       errors_.push_back(text("no whole answer [{}] {}", one.row->kind, answer));
     }
   }
 
-  static std::string answer_text(const Answer& answer) {
-    std::string out = answer.causes.empty() ? "?" : answer.causes.back().text;
-    out += "\n    " + answer.text;
-    for (const Cause& one : answer.causes) out += text("\n      {:>5} {}", one.position, one.text);
-
+  static std::string answer_text(const UntestedAnswer& answer) {
+    std::string out = answer.links.empty() ? "?" : answer.links.back().sentence;
+    out += "\n    " + answer.sentence;
+    for (const WhyLink& one : answer.links) out += text("\n      {:>5} {}", one.step, one.sentence);
     return out;
   }
 
-  std::string doubt_of(const Answer& answer, std::size_t position) const {
-    if (answer.text.empty()) return "no answer";
-    if (answer.text.find('{') != std::string::npos) return "a name is missing";
-    if (count_words(answer.text) > kMaxAnswerLength) return "it is long";
-    if (answer.causes.empty() || answer.causes.back().position != position) return "not its step";
-    std::set<std::string> known;
-    std::size_t last = 0;
-    for (const Cause& one : answer.causes) {
-      if (one.position <= last) return "the causes aren't in order";
-      last = one.position;
-      if (one.text.empty()) return "an empty cause";
-      known.merge(named_in(one.text));
-      for (const std::uint32_t no : one.about.members) known.insert(text("n{}", no));
-      known.insert(text("c{}", one.about.client));
-    }
-    // The fact behind an error names members that no step of the chain ran on, such as a later leader.
-    if (answer.names_fact) return {};
-    for (const std::string& one : named_in(answer.text)) {
-      if (!known.contains(one) && !is_crash(position)) return "about something else: " + one;
-    }
-    return {};
-  }
-
-  // It says who else has what was lost.
-  bool is_crash(std::size_t position) const {
-    return holds_alternative<sim::Crash>(run_.action_before(position));
+  static std::string doubt_of(const UntestedAnswer& answer, std::size_t position, bool is_of_step) {
+    if (answer.sentence.empty() || answer.links.empty()) return "no answer";
+    if (is_of_step && answer.sentence.contains('{')) return "a name is missing";
+    if (std::ranges::contains(answer.links, std::string(), &WhyLink::sentence))
+      return "an empty fact";
+    if (!is_of_step) return {};
+    if (answer.links.back().step != position) return "not its step";
+    return std::ranges::is_sorted(answer.links, {}, &WhyLink::step) ? ""
+                                                                    : "the facts aren't in order";
   }
 
   sim::Timeline run_;
-  std::map<std::pair<const SentenceTemplate*, std::string>, std::size_t> query_counts_;
+  std::map<const SentenceTemplate*, std::size_t> query_counts_;
   std::set<const SentenceTemplate*> answered_;
   std::set<std::pair<const SentenceTemplate*, std::string>> tried_;  // "What if?"
   std::vector<std::string> errors_;
@@ -172,13 +135,8 @@ class Asker {
 TEST(Why, EveryNarrationTemplateHasAnExplanation) {
   std::vector<const SentenceTemplate*> rows = all_rows();
   for (const SentenceTemplate& row : kPrograms) rows.push_back(&row);
-  std::set<std::string_view> kinds;
-  for (const SentenceTemplate* row : rows) {
+  for (const SentenceTemplate* row : rows)
     EXPECT_FALSE(row->because.empty()) << row->kind << " | " << row->text;
-    kinds.insert(row->kind);
-  }
-  for (const CauseTemplate& one : better_answers())
-    EXPECT_TRUE(kinds.contains(one.kind)) << one.kind;
 }
 
 TEST(Why, EachKindOfSentenceNotMarkedAsRareIsExplainedWhereItOccurs) {
@@ -206,14 +164,14 @@ std::uint32_t leader_in(const script::TestConsole& console) {
 }
 
 // One step after the other, until one of these is told.
-Answer why_at_next(script::TestConsole& console, const std::set<std::string_view>& kinds) {
+UntestedAnswer why_at_next(script::TestConsole& console, const std::set<std::string_view>& kinds) {
   const sim::Timeline& run = console.interpreter.timeline();
   for (int steps = 0; steps < 5'000; ++steps) {
     const sim::World before = run.world();
     console.run("step");
     const StepNarration step_narration =
         narrate(before, run.action_before(run.position()), run.world());
-    if (kinds.contains(step_narration.sentence.kind)) return why(run, run.position());
+    if (kinds.contains(step_narration.sentence.kind)) return why_step(run, run.position());
   }
   ADD_FAILURE() << "none of these was told";
   return {};
@@ -225,14 +183,13 @@ TEST(Why, AnElectionIsAttributedToTheLeadersVerySlowClock) {
   const std::uint32_t leader = leader_in(console);
   console.run(text("clock n{} 5", leader));
 
-  const Answer answer = why_at_next(console, {"asks-first", "stands"});
+  const UntestedAnswer answer = why_at_next(console, {"asks-first", "stands"});
 
-  EXPECT_TRUE(answer.text.starts_with(
-      text("The leader n{} sends heartbeats too rarely: its clock is slow. ", leader)))
-      << answer.text;
-  ASSERT_GE(answer.causes.size(), 2U);
-  EXPECT_EQ(answer.causes.front().text,
-            text("n{}'s clock runs at 5 percent of normal speed.", leader));
+  EXPECT_TRUE(answer.sentence.contains(text("heard nothing from the leader n{}", leader)))
+      << answer.sentence;
+  EXPECT_TRUE(
+      all_words(answer).contains(text("n{}'s clock runs at 5 percent of normal speed.", leader)))
+      << all_words(answer);
   const auto offers = offers_of(console.interpreter.timeline(), answer);
   ASSERT_EQ(offers.size(), 1U);
   EXPECT_EQ(offers.front().question, text("What if n{}'s clock had run normally?", leader));
@@ -244,9 +201,11 @@ TEST(Why, AnElectionIsAttributedToTheLeadersCrashAndNotItsSlightlySlowClock) {
   const std::uint32_t leader = leader_in(console);
   console.run(text("clock n{} 50\ncrash n{}", leader, leader));
 
-  const Answer answer = why_at_next(console, {"asks-first", "stands"});
+  const UntestedAnswer answer = why_at_next(console, {"asks-first", "stands"});
 
-  EXPECT_TRUE(answer.text.starts_with(text("The leader n{} is down. ", leader))) << answer.text;
+  EXPECT_TRUE(answer.sentence.starts_with(text("The leader n{} stopped running.", leader)))
+      << answer.sentence;
+  EXPECT_FALSE(all_words(answer).contains("clock")) << all_words(answer);
 }
 
 // The leader dies before its disk has written what a client wants.
@@ -259,14 +218,11 @@ TEST(Why, ALostWriteIsAttributedToTheLeadersCrash) {
   console.run(text("crash n{}", leader));
   const sim::Timeline& run = console.interpreter.timeline();
 
-  const Answer answer = why(run, run.position());
+  const UntestedAnswer answer = why_step(run, run.position());
 
-  EXPECT_NE(
-      answer.text.find(text("is lost: only n{} had it, and n{} crashed before", leader, leader)),
-      std::string::npos)
-      << answer.text;
-  ASSERT_GE(answer.causes.size(), 3U);
-  EXPECT_NE(answer.causes.front().text.find("put hello world2"), std::string::npos);
+  EXPECT_TRUE(answer.sentence.contains(text("Only n{} had entry", leader))) << answer.sentence;
+  ASSERT_GE(answer.links.size(), 3U);
+  EXPECT_TRUE(answer.links.front().sentence.contains("put hello world2"));
   const auto offers = offers_of(console.interpreter.timeline(), answer);
   ASSERT_EQ(offers.size(), 1U);
   EXPECT_EQ(offers.front().question, text("What if n{} hadn't crashed?", leader));
@@ -285,12 +241,11 @@ TEST(Why, AnOverwrittenEntryIsAttributedToThePartitionAndTheNewElection) {
   console.run(text("settle\npartition n{}\nas c1: put hello world --endpoints=n{} &", old, old));
   console.run("run 4s\nheal");
 
-  const Answer answer = why_at_next(console, {"vanishes"});
+  const UntestedAnswer answer = why_at_next(console, {"vanishes"});
 
-  std::string causes;
-  for (const Cause& one : answer.causes) causes += one.text + "\n";
+  const std::string causes = all_words(answer);
   for (const char* part :
-       {"is partitioned", "appends \"hello = world\"", "becomes leader of term"}) {
+       {"on a cut link", "appends c1's \"put hello world\"", "becomes the leader of term"}) {
     EXPECT_NE(causes.find(part), std::string::npos) << part << "\n" << causes;
   }
 }
@@ -308,10 +263,10 @@ TEST(Why, ExplainsThatEntriesOfAnEarlierTermCommitThroughACurrentTermEntry) {
       console.interpreter.world().member(old).running().raft.log().last_index().value();
   console.run(text("crash n{}", old));
 
-  const Answer answer = why_at_next(console, {"committed"});
+  const UntestedAnswer answer = why_at_next(console, {"committed"});
 
-  ASSERT_FALSE(answer.causes.empty());
-  EXPECT_EQ(answer.causes.back().text,
+  ASSERT_FALSE(answer.links.empty());
+  EXPECT_EQ(answer.links.back().sentence,
             text("Current-term entry {} is confirmed on 2 of 3 disks, committing entry {}.",
                  index + 1, index));
 }

@@ -116,7 +116,8 @@ void follow_tick(Slice& slice, const StepScene& scene, std::size_t step) {
       .add_state("quorum-out-of-reach", step, {scene.member},
                  {{"needed", raft::majority_of(voters)}, {"voters", voters}})
       .remarks();
-  slice.suspect(blockers, step);
+  // Among more faults than voters, a single one rarely decides, so none is offered as a suspect.
+  if (blockers.size() <= voters) slice.suspect(blockers, step);
 }
 
 void follow_lease_check(Slice& slice, const StepScene& scene, std::size_t step) {

@@ -252,7 +252,12 @@ CHECKS: dict[str, Callable[[Fact], bool]] = {
     "stood": is_new_term,
     "raised-term": is_new_term,
     **dict.fromkeys(("elected", "won", "elected-with", "elected-without"), is_elected),
-    "deposed": lambda f: f.before.role == "leader" != f.after.role and f["term"] == f.after.term and f" {f.to}->" in f.action,
+    # A step's own fact of this kind names no sender.
+    "deposed": lambda f: (
+        f.before.role == "leader" != f.after.role
+        and f["term"] == f.after.term
+        and (not f.to or f" {f.to}->" in f.action)
+    ),
     "lost-quorum": lambda f: f.before.role == "leader" != f.after.role and f.before.term == f.after.term,
     "leader-stopped": lambda f: f.before.role == "leader" and not f.after.is_up,
     "transferred": lambda f: f.action.startswith(f"deliver {f.at}->{f.to}") and "MsgTimeoutNow" in f.action,

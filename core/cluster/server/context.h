@@ -42,6 +42,8 @@ struct Context {
   }
 
   // -- the switches (compat/release_behavior.h)
+  // has_bug() is false unless a user has switched that bug on. release_does() marks where etcd's releases differ.
+  // has_correction() is true except in old saved runs, so a reader can skip every branch under `!has_correction`.
   bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
     return behavior().bugs.has_bug(bug, where);
   }

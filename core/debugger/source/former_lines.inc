@@ -103,7 +103,7 @@
 {"core/cluster/server/lanes/apply/apply_quota.cc", 15, "fits_quota"},
 {"core/cluster/server/lanes/apply/apply_quota.cc", 21, "fits_quota", "the request fits the backend's quota"},
 {"core/cluster/server/lanes/apply/apply_quota.cc", 22, "fits_quota"},
-{"core/cluster/server/lanes/apply/apply_quota.cc", 25, "waits_for_no_space_alarm"},
+{"core/cluster/server/lanes/apply/apply_quota.cc", 25, "defer_answer_until_alarm"},
 {"core/cluster/server/lanes/apply/apply_quota.cc", 38, "put_cost"},
 {"core/cluster/server/lanes/apply/apply_quota.cc", 42, "txn_cost"},
 {"core/cluster/server/lanes/apply/apply_quota.cc", 59, "request_cost"},

@@ -85,7 +85,7 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"must_install", "is_snapshot_next"},
     // These are from Orrery 0.4.6.
     {"resume_at_answer", "cancel_handler"},
-    {"resume_after_apply", "end_wait"},
+    {"resume_after_apply", "run_waiting_phase_now"},
     {"change_other", "make_one_change"},
     {"is_key_value_request", "make_one_change"},
     {"Client::begin", "begin_command"},
@@ -114,6 +114,9 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"set_program_timer", "schedule_program"},
     {"waits_for_ready", "options_for"},
     {"blames_login_for_deadline", "is_failed_login"},
+    {"await_outcome", "register_waiter"},
+    {"begin_job", "turn_to_snapshot"},
+    {"waits_for_no_space_alarm", "defer_answer_until_alarm"},
     // These named one function when fewer had probes.
     {"digest", "World::digest"},
     {"list", "Membership::list"},

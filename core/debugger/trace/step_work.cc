@@ -175,7 +175,7 @@ bool is_bookkeeping(const probes::RecordedCall& call) {
                                                       "/crash_points.cc"};
   constexpr auto kNames = std::to_array<std::string_view>(
       {"do_client_work", "see_streams", "is_read_tx_locked", "note", "say", "flush", "must",
-       "take_touched", "end_wait", "update_stored_work", "settle_processes"});
+       "take_touched", "run_waiting_phase_now", "update_stored_work", "settle_processes"});
   return std::ranges::count(kNames, name) > 0 ||
          has_any_prefix(name, {"note_", "touch", "trace_"}) ||
          std::ranges::any_of(kFileEnds, [&](std::string_view end) { return file.ends_with(end); });

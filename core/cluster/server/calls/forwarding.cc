@@ -121,6 +121,15 @@ Nanos next_look_for_leader(const Context& context, const HandlerLane& handler,
 
 }  // namespace
 
+// Sends the call to the leader. A first attempt with a known leader passes all the tests and reaches send_to_leader at
+// the end. The tests are for a call that comes back here, because it has no answer yet:
+//
+//   its deadline has passed            give up
+//   it is dialing the leader           go on dialing
+//   its request is still open          wait, and do not send a second one
+//   that request has just ended        pause, in case the answer is on its way
+//   it has found no leader             sleep until its next look
+//   this member has become the leader  serve the call here
 Forwarding forward(Context& context, std::uint64_t no, HandlerLane& handler, LeaderWait& wait) {
   if (context.now() >= handler.deadline) {
     refuse(handler, why_not_forwarded(context));
@@ -186,7 +195,7 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   if (answer.error && answer.error->code == Errc::NotLeader) return;
   if (was_apply_behind(context, *handler, answer)) return;
   pass_on_answer(context, *handler, answer);
-  end_wait(context, answer.call);
+  run_waiting_phase_now(context, answer.call);  // runs WaitPeer here
 }
 
 }  // namespace orrery::server

@@ -67,7 +67,7 @@ void run_handler(Context& context, std::uint64_t no) {
   }
 }
 
-void end_wait(Context& context, std::uint64_t no) {
+void run_waiting_phase_now(Context& context, std::uint64_t no) {
   run_handler(context, no);
 }
 
@@ -116,6 +116,7 @@ void cancel_handler(Member& member, std::uint64_t no, Errc why) {
 
 rpc::ResponseHeader header(const Context& context, std::int64_t revision) {
   Term term = context.memory.applied_term;
+  // Only old saved runs take this branch.
   if (!context.has_correction(Correction::HeaderHasAppliedTerm)) term = context.memory.raft.term();
   return {.cluster_id = context.member.plan().cluster_id,
           .member_id = context.member.id().value(),

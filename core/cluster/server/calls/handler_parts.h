@@ -27,8 +27,8 @@ struct ToAnswer {
 ToAnswer answer(HandlerLane& handler, rpc::Response response);
 ToAnswer refuse(HandlerLane& handler, Error error);
 ToAnswer refuse(HandlerLane& handler, Errc why);
-// What the handler waits for has come. Its case for that wait now chooses the next phase (lane.h).
-void end_wait(Context& context, std::uint64_t no);
+// Runs the phase in which the handler waits, inside the caller's own step. It only chooses the next phase (lane.h).
+void run_waiting_phase_now(Context& context, std::uint64_t no);
 // The client has given up, which cancels the call wherever it waits. It only has to clean up, in its Answer phase.
 void cancel_handler(Member& member, std::uint64_t no, Errc why);
 void send_answer(Context& context, HandlerLane& handler);

@@ -9,8 +9,8 @@
 //
 // A call that reaches a lease's keys also needs the permission for those.
 //
-// The code is today's etcd, so read release_does() as true. What older releases did instead is in the last section and
-// in auth/auth_by_release.h, and can be skipped.
+// In this file, today's etcd is the path on which release_does() is true; elsewhere it depends on the change. What
+// older releases did instead is in the last section and in auth/auth_by_release.h, and can be skipped.
 //
 //   from: etcd server/etcdserver/api/v3rpc (key.go, maintenance.go, member.go), v3_server.go (checkLeaseRenew)
 #include "server/calls/request_checks.h"
@@ -25,6 +25,7 @@ namespace orrery::server {
 Result<void> check_call(Context& context, HandlerLane& handler) {
   if (const auto served = check_learner(context, handler); !served) return served;
   const auto valid = validate_call(context, handler.request);
+  // Only old saved runs take this branch.
   if (!context.has_correction(Correction::ValidationPrecedesAuthentication) && !valid)
     return old_invalid_call(context, handler, valid.error());
   if (!valid) return valid;

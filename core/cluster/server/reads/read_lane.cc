@@ -128,6 +128,8 @@ void release_readers(Context& context) {
 
 // -- The loop
 
+// The simulator runs each phase as a step, with one exception: when the leader changes, notify_leader_changed (at the
+// end of this file) runs WaitIndex at once, inside the step of the lane that has noticed.
 // differs: etcd also repeats a ReadIndex request at once when a term's first entry is applied.
 ReadPhase read_loop(Context& context, ReadLane& lane) {
   switch (lane.phase) {
@@ -202,6 +204,8 @@ void notify_leader_changed(Context& context) {
   if (lane.phase != ReadPhase::WaitIndex) return;
   lane.leader_changed = true;
   if (context.member.select_choices().read() != ReadCase::LeaderChanged) return;
+  // Run WaitIndex now, which fails the round. The answers are set aside meanwhile, because the goroutine would wake
+  // before they reach it, and WaitIndex discards all that it finds.
   auto later_answers = std::exchange(memory.read_states, {});
   lane.phase = read_loop(context, lane);
   memory.read_states = std::move(later_answers);

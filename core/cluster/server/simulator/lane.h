@@ -23,8 +23,13 @@
 // picks one of the lanes that are ready. Readiness changes nothing, so the debugger can call it too, to explain why a
 // lane is stuck. A lane that waits for several things, like a Go select, is ready as soon as one of them has happened.
 //
-// Only a lane's own main function chooses its next phase. Another lane may leave it a result and wake it. If the case
-// that waits for this does nothing but choose, it runs right then, and takes no step of its own.
+// Only a lane's own main function chooses its next phase. Another lane can wake it in two ways:
+//
+//   touch it     The usual way. The waker leaves a result, and the simulator runs the woken lane in a later step. The
+//                read lane wakes its readers like this.
+//   run it now   The waker calls the woken lane's main function, for a phase that only looks at the result and picks
+//                the next phase. The apply lane runs a put's WaitApply like this, and Answer is then a later step. See
+//                run_waiting_phase_now and notify_leader_changed.
 //
 //   from: etcd server; each lane's header names its goroutine
 #pragma once

@@ -52,7 +52,7 @@ bool is_snapshot_next(const ApplyLane& lane) {
   return !job.snapshot.empty() && lane.installed_job != job.no;
 }
 
-ApplyPhase begin_job(Context& context) {
+ApplyPhase turn_to_snapshot(Context& context) {
   ApplyLane& lane = context.memory.apply;
   if (lane.jobs.empty()) return ApplyPhase::CommitMerge;
   lane.install = InstallFrame{};

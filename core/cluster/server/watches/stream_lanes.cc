@@ -70,12 +70,14 @@ void stream_recv_loop(Context& context, std::uint64_t no) {
   StreamLane* lane = memory.streams.edit(no);
   check(lane != nullptr, "the stream is open");
   context.member.touch_stream(no);
+  // Two rare cases: the client has gone, or the last request's response still waits for room in the control channel.
   if (lane->closing) return close_stream(context, no);
   if (lane->stream.unsent) {
     watch::push_control(lane->stream);
     return;
   }
 
+  // The usual case: take the client's next request, such as one to create a watcher.
   const rpc::WatchRequest& request = lane->inbox.front();
   watch::StreamContext known = stream_context(context);
   known.permission_error = permission_error(context, *lane);
@@ -118,6 +120,7 @@ static void tick(Context& context, StreamLane& lane) {
 }
 
 // In Go this is a select, which takes any case that is ready. Here the simulator has made that choice.
+// Event and Control only fill the outbox. Response is the case that sends.
 void stream_send_loop(Context& context, std::uint64_t no, SendCase choice) {
   VolatileState& memory = context.memory;
   StreamLane* lane = memory.streams.edit(no);
@@ -134,7 +137,7 @@ void stream_send_loop(Context& context, std::uint64_t no, SendCase choice) {
     watch::take_control(lane->stream);
   } else if (choice == SendCase::Progress) {
     tick(context, *lane);
-  } else {
+  } else {  // SendCase::Response
     send_response(context, *lane);
   }
 }

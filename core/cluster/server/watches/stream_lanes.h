@@ -4,6 +4,15 @@
 //                                             +--send loop--> outbox --send loop--> connection
 //   watch store ----------> event channel ----+
 //
+// Example: a client watches `a`, and someone puts it. Each line is one step.
+//
+//   receive loop          takes the create request, adds a watcher, and puts "created" into the control channel
+//   send loop, Control    moves "created" to the outbox
+//   send loop, Response   writes it to the connection
+//   apply lane            applies the put, and puts its event into the event channel
+//   send loop, Event      turns the event into a response in the outbox
+//   send loop, Response   writes that to the connection
+//
 // watch/stream.h gives both loops whole, as pseudocode, and has their steps. This file says when each step may run, and
 // connects them to the rest of the member: its store, its users, its timers and its leader.
 //

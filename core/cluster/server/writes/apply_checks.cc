@@ -107,7 +107,8 @@ bool fits_quota(const Context& context, const rpc::Request& request) {
 }
 
 // The entry has been applied, but its client is told NoSpace. If the alarm is new, the answer waits until it is raised.
-bool waits_for_no_space_alarm(Context& context) {
+// Returns true in that case.
+bool defer_answer_until_alarm(Context& context) {
   VolatileState& memory = context.memory;
   ApplyLane& lane = memory.apply;
   if (lane.error) return false;

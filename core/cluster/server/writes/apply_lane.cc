@@ -170,7 +170,7 @@ ApplyPhase apply_loop(Context& context, ApplyLane& lane) {
   VolatileState& memory = context.memory;
   switch (lane.phase) {
     case ApplyPhase::Begin: {  // waits for a committed entry from raft_loop
-      if (is_snapshot_next(lane)) return begin_job(context);
+      if (is_snapshot_next(lane)) return turn_to_snapshot(context);
       const raftpb::Entry entry = begin_entry(context, lane);
       // A restart replays the log. Applying an entry twice would create revisions that no peer has (etcd #11651).
       /// True if the entry is newer than the consistent index.
@@ -208,7 +208,7 @@ ApplyPhase apply_loop(Context& context, ApplyLane& lane) {
     case ApplyPhase::Applied:
       advance_applied_index(context, lane);  // linearizable reads wait for this
       // If the backend has outgrown its quota, the answer waits until an alarm has told the cluster so.
-      if (lane.over_quota && waits_for_no_space_alarm(context)) return next_entry(context);
+      if (lane.over_quota && defer_answer_until_alarm(context)) return next_entry(context);
       return has_waiting_handler(memory) ? ApplyPhase::Wake : next_entry(context);
 
     case ApplyPhase::Wake:

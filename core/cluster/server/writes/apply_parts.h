@@ -27,7 +27,7 @@ bool is_grant(const rpc::Request& request);
 bool fits_quota(const Context& context, const rpc::Request& request);
 // Fails the current entry, which is over the quota. Returns true if its caller gets the error only after the alarm has
 // been raised.
-bool waits_for_no_space_alarm(Context& context);
+bool defer_answer_until_alarm(Context& context);
 
 // -- apply_other.cc
 bool only_reads(const rpc::Request& request);
@@ -69,7 +69,7 @@ void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new
 ApplyPhase snapshots_between_jobs(Context& context, ApplyLane& lane);
 // Reports whether Begin has a snapshot to install or send, instead of an entry to apply.
 bool is_snapshot_next(const ApplyLane& lane);
-ApplyPhase begin_job(Context& context);
+ApplyPhase turn_to_snapshot(Context& context);
 ApplyPhase end_job(Context& context);
 Readiness between_jobs_readiness(const ConstContext& context);
 

@@ -54,6 +54,7 @@ void plan_commit(Context& context, CommitFrame& frame) {
   frame.phase = CommitPhase::WritePages;
 }
 
+// Read `return false` as "and then": the calling lane comes back in a later step, for the phase left in the frame.
 bool run_frame(Context& context, CommitFrame& frame) {
   disk::Disk& disk = context.member.edit_disk();
   switch (frame.phase) {

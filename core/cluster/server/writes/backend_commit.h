@@ -42,6 +42,8 @@ struct CommitFrame {
 };
 std::string_view to_text(CommitFrame::Phase phase);
 
+// A commit is a subroutine that several lanes call, and the frame holds its place. So unlike a lane's main function,
+// this one stores its next phase itself, and tells the caller only whether it has finished.
 // Runs one phase. Returns true after the last, and the caller must then release the batch tx lock.
 bool run_frame(Context& context, CommitFrame& frame);
 Readiness readiness(const ConstContext& context, const CommitFrame& frame);

@@ -153,6 +153,7 @@ void stop_if_removed(const Context& context) {
   const std::optional<Nanos>& at = context.memory.node.stop_at;
   if (!at || context.now() < *at) return;
   const std::string why = "the member has been permanently removed from the cluster";
+  // Only old saved runs take this branch.
   if (!context.has_correction(Correction::RemovedMemberClosesFiles))
     context.panic(why, StopReason::Removed);
   exit_cleanly(context.effects, context.member);

@@ -96,7 +96,7 @@ Result<void> hand_to_raft(Context& context, const HandlerLane& handler,
 
 // Leaves the handler's number under the request's ID, where the apply lane will look for it. etcd does so before it
 // proposes, so as not to miss the outcome. Here nothing else can run until the phase ends.
-bool await_outcome(Context& context, std::uint64_t no, HandlerLane& handler) {
+bool register_waiter(Context& context, std::uint64_t no, HandlerLane& handler) {
   const bool is_put = holds_alternative<rpc::PutRequest>(handler.request);
   // A proposal may never commit, so the client must not be told OK before its entry is applied (Figure 2).
   if (!is_put || follows(SafetyRule::ReplyAfterApply)) {
@@ -122,7 +122,7 @@ bool propose(Context& context, std::uint64_t no, HandlerLane& handler,
     handler.error = taken.error();
     return false;
   }
-  return await_outcome(context, no, handler);
+  return register_waiter(context, no, handler);
 }
 
 // wake_handler removes the waiter as it leaves the outcome.
@@ -175,10 +175,10 @@ void wake_handler(Context& context, std::uint64_t request_id, const std::optiona
   check(handler != nullptr, "a waiter's handler is there");
   handler->woken = true;
   handler->error = error;
-  // A renewal's entry only clears a checkpoint, and its client is to get another response.
+  // A lease renewal builds its own response. Every other call takes the entry's.
   if (!holds_alternative<RenewCall>(handler->kind)) handler->response = response;
   if (!error) fill_header(context, handler->response);
-  end_wait(context, no);
+  run_waiting_phase_now(context, no);  // runs WaitApply here; Answer is a later step
 }
 
 // -- What Propose and WaitApply wait for. Either wait ends at the deadline.

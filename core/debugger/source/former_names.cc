@@ -104,7 +104,7 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"process_for", "conn_for"},
     {"misses_pings", "schedule_pings"},
     {"end_of_patience", "closing_time"},
-    {"note_read", "record_read"},
+    {"note_read", "on_message_read"},
     {"watch_logged_in", "take_watch_token"},
     {"retry_watch_login", "take_failed_watch_login"},
     {"refused_by_learner", "take_stream_refusal"},
@@ -117,6 +117,9 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"await_outcome", "register_waiter"},
     {"begin_job", "turn_to_snapshot"},
     {"waits_for_no_space_alarm", "defer_answer_until_alarm"},
+    {"record_write", "on_message_written"},
+    {"stand_for", "enter_queue"},
+    {"record_reset", "on_reset_by_member"},
     // These named one function when fewer had probes.
     {"digest", "World::digest"},
     {"list", "Membership::list"},

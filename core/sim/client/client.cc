@@ -144,7 +144,7 @@ void on_connection_reset(ClientContext& context, std::uint32_t from,
   if (context.is_simple()) return simple::on_reset(context, from, reset);
   close_watch_connection(context, from);
   for (const std::uint64_t process : running_processes(context.client)) {
-    connection_lost(context, process, record_reset(context, context.conn_of(process), from));
+    connection_lost(context, process, on_reset_by_member(context, context.conn_of(process), from));
     look_at_endpoints(context, process);
   }
   poll_connection_lost(context, from);

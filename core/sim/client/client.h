@@ -12,7 +12,8 @@
 //   connections/   unary_call.h      log in, and repeat a failed request if retry.h says that this is safe
 //                  connection.h      dial every endpoint, back off, ping, and choose one that is ready
 //
-// A call and a stream do not know who uses them. They return their result, and client.cc hands it to its caller.
+// A call and a stream do not know who uses them. They return their result, and client.cc hands it to its caller. The
+// upper three folders are not so strictly layered: the lock recipe asks etcdctl/lock_command.h what to print and do.
 //
 // A client sees little of what happens to a member. If the member crashes, its connections close, and the client moves
 // on at once. If it is paused or cut off, its connections only fall silent, and it takes a deadline or a ping to find
@@ -40,6 +41,8 @@
 // - A comment with three slashes is the sentence that the debugger shows for the condition below it.
 // - release_does() marks where etcd's releases differ, and has_correction() is true except in old saved runs.
 // - is_simple() is false. It leads to simple/, a smaller library for the Rafts that students write.
+// - style.as_etcdctl is true for a command that was typed as etcdctl. The console's own commands run through the same
+//   code, also in etcdctl/, but differ in some deadlines and retries, and in how they end a session.
 // - record() and the notes only tell the user what has happened.
 // Nor do you need legacy/, v2_watch.h or external_clients.h, which brings real programs into a simulation.
 //
@@ -101,11 +104,12 @@ class Client {
   const OrderedMap<TimerId, Nanos>& timers() const { return state_.timers; }
   // When the call's process next dials a member whose port is open again. Absent if it has no such dial ahead.
   std::optional<Nanos> promising_dial(const Call& call, Nanos now) const;
-  // The traffic of v2 long polls and of v3 streams.
+  // What watching has cost on the wire. "Old" is etcd v2's long polls, and "new" is v3's streams.
   const WatchCost& old_traffic() const { return state_.old_traffic; }
   const WatchCost& new_traffic() const { return state_.new_traffic; }
   const ExternalClients& external_clients() const { return state_.external_clients; }
-  // Renumbers the only member of the client's own world, for display in a merged cluster.
+  // For display only. A member that was simulated alone is n1 to its client. When several such members are shown as
+  // one cluster, this relabels the client's calls and watches as having gone to `member`.
   void stand_at(std::uint32_t member);
   // The number the next call will get.
   std::uint64_t next_call() const { return state_.next_call; }

@@ -77,7 +77,7 @@ bool is_failed_login(const Call& call, const CallResult& result) {
   return call.auth.is_pending && (!result.has_timed_out || call.style.as_etcdctl);
 }
 
-void record_failed_login(Call& call) {
+void mark_login_failed(Call& call) {
   call.auth.is_pending = false;
   call.auth.has_failed = true;
 }

@@ -30,6 +30,6 @@ void abandon_call(ClientContext& context, std::uint64_t number);
 Call new_login(const std::string& line, const Login& login);
 // Whether the result is to be blamed on the call's login, and not on its request.
 bool is_failed_login(const Call& call, const CallResult& result);
-void record_failed_login(Call& call);
+void mark_login_failed(Call& call);
 
 }  // namespace orrery::client

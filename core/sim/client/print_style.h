@@ -16,6 +16,7 @@ struct PrintStyle {
   WriteOut write_out = WriteOut::Simple;
   bool hex = false;         // --hex: print bytes as \xNN
   bool value_only = false;  // --print-value-only
+  // Not only a matter of printing: it also decides deadlines, retries and the end of a session.
   bool as_etcdctl = false;  // the command was typed as an etcdctl process, and follows its logic
   EtcdctlVersion version = EtcdctlVersion::Common;
   // What patch releases have changed in `endpoint status -w fields`.

@@ -67,11 +67,11 @@ struct ClientState : SharedClientState {
   OrderedMap<std::uint32_t, WatchConnection> watch_connections = {};  // by member
   std::uint64_t next_stream = 1;
   std::uint64_t create_count = 0;  // counts watch create requests, to put them in order
-  WatchCost new_traffic = {};
+  WatchCost new_traffic = {};      // the bytes and connections of these v3 watches
 
   // -- Watches of etcd v2
   OrderedMap<std::uint64_t, Poll> polls = {};
-  WatchCost old_traffic = {};
+  WatchCost old_traffic = {};  // the same for the polls, to compare the two APIs
 
   // -- Programs
   OrderedMap<std::uint64_t, Program> programs = {};

@@ -13,7 +13,9 @@
 //   hold the lock                                                       Held
 //   delete our key, and revoke the lease                                Resign, Revoke
 //
-// Each line waits for a response, so it is one of LockHold's phases, named on the right.
+// Each line waits for a response, so it is one of LockHold's phases, named on the right. The "owner" in
+// two of them is the contender just ahead of us, which need not hold the lock. answered(), near the end of this file,
+// hands each response to its phase's function.
 //
 // Example: A, B and C write their keys at revisions 2, 3 and 4. A holds the lock, B watches A's key, and C watches B's.
 // A release thus wakes one waiter, and not all of them. If B dies, its key expires and C wakes up. That does not make C
@@ -50,7 +52,7 @@ void grant(ProgramApi& api, LockHold& work) {
 
 void try_to_hold(ProgramApi& api, LockHold& work) {
   work.phase = HoldPhase::Try;
-  api.ask(stand_for(work.name, work.key, work.value, work.lease));
+  api.ask(enter_queue(work.name, work.key, work.value, work.lease));
 }
 
 void find_owner(ProgramApi& api, LockHold& work) {
@@ -73,79 +75,9 @@ void revoke(ProgramApi& api, LockHold& work) {
   api.ask(rpc::LeaseRequest(rpc::LeaseRevokeRequest{work.lease}));
 }
 
-// ---- Leaving
-
-void exit_hold(ProgramApi& api, LockHold& work) {
-  work.phase = HoldPhase::Over;
-  const std::string error = api.program().wait_error;
-  if (!error.empty()) return api.fail_with(error);
-  api.end(0);
-}
-
-void resigned(ProgramApi& api, LockHold& work) {
-  if (closes_session(api.program()) && !work.borrows_lease) return revoke(api, work);
-  api.stop_keep_alive();
-  exit_hold(api, work);
-}
-
-// clientv3 does not watch again when the member cancels a waiter's watch, as it does after a compaction. A mutex then
-// deletes its key. A candidate leaves its key to its session.
-void give_up_waiting(ProgramApi& api, LockHold& work, const rpc::WatchResponse& canceled) {
-  std::string& error = api.program().wait_error;
-  error = canceled.compact_revision != 0 ? wire_text(Errc::Compacted) : canceled.cancel_reason;
-  if (error.empty()) error = "lost watcher waiting for delete";
-  if (work.kind == LockHold::Kind::Election) return resigned(api, work);
-  resign(api, work);
-}
-
-void lose_session(ProgramApi& api, LockHold& work) {
-  api.stop_keep_alive();
-  if (api.has_correction(Correction::LostSessionEndsItsWatch) &&
-      work.phase == HoldPhase::WatchOwner)
-    api.unwatch(work.awaited);
-  work.phase = HoldPhase::Over;
-  api.fail_with(session_expired_text(api.program(), work));
-}
-
-// After a failed Resign, clientv3 has forgotten the key, so a second Resign sends nothing. A bare candidate's session
-// goes on, and keeps that key in everyone's way (etcd #22123).
-void resign_failed(ProgramApi& api, LockHold& work, const Error& error) {
-  Program& program = api.program();
-  if (work.ignores_expiry) {
-    work.phase = HoldPhase::Over;
-    return api.complain("Error: " + error.detail);
-  }
-  report_at_exit(program, error.detail);
-  resigned(api, work);
-}
-
-// ---- Holding
-
-void held(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
-  work.phase = HoldPhase::Held;
-  print_acquired(api, work, header);
-  if (!work.command.empty()) return resign(api, work);
-  if (api.program().has_lost_session && !work.ignores_expiry) lose_session(api, work);
-}
-
-// `etcdctl elect` reads its key only to print it. It prints nothing, and takes itself for the leader.
-void lead_without_key(ProgramApi& api, LockHold& work) {
-  work.phase = HoldPhase::Held;
-  if (api.program().has_lost_session) lose_session(api, work);
-}
-
-// The contender's turn has come, but its key has expired or been deleted while it waited.
-void found_no_key(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
-  if (!api.program().style.as_etcdctl) return lose_session(api, work);
-  if (work.kind == LockHold::Kind::Election) {
-    if (!api.has_correction(Correction::ElectionsFollowEtcdctl)) return lose_session(api, work);
-    return lead_without_key(api, work);
-  }
-  const std::string error = missing_key_error(api.program(), work);
-  if (error.empty()) return held(api, work, header);
-  work.phase = HoldPhase::Over;
-  api.fail_with(error);
-}
+// These two are defined below, in the order of the recipe.
+void held(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header);
+void lose_session(ProgramApi& api, LockHold& work);
 
 // ---- Waiting in the queue
 
@@ -197,6 +129,80 @@ void found_owner(ProgramApi& api, LockHold& work, const rpc::RangeResponse& foun
   request.key = found.kvs.front().key;
   request.start_revision = found.header.revision;
   work.awaited = api.watch(std::move(request));
+}
+
+// ---- Holding
+
+void held(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
+  work.phase = HoldPhase::Held;
+  print_acquired(api, work, header);
+  if (!work.command.empty()) return resign(api, work);
+  if (api.program().has_lost_session && !work.ignores_expiry) lose_session(api, work);
+}
+
+// `etcdctl elect` reads its key only to print it. It prints nothing, and takes itself for the leader.
+void lead_without_key(ProgramApi& api, LockHold& work) {
+  work.phase = HoldPhase::Held;
+  if (api.program().has_lost_session) lose_session(api, work);
+}
+
+// The contender's turn has come, but its key has expired or been deleted while it waited.
+void found_no_key(ProgramApi& api, LockHold& work, const rpc::ResponseHeader& header) {
+  if (!api.program().style.as_etcdctl) return lose_session(api, work);
+  if (work.kind == LockHold::Kind::Election) {
+    if (!api.has_correction(Correction::ElectionsFollowEtcdctl)) return lose_session(api, work);
+    return lead_without_key(api, work);
+  }
+  const std::string error = missing_key_error(api.program(), work);
+  if (error.empty()) return held(api, work, header);
+  work.phase = HoldPhase::Over;
+  api.fail_with(error);
+}
+
+// ---- Leaving
+
+void exit_hold(ProgramApi& api, LockHold& work) {
+  work.phase = HoldPhase::Over;
+  const std::string error = api.program().wait_error;
+  if (!error.empty()) return api.fail_with(error);
+  api.end(0);
+}
+
+void resigned(ProgramApi& api, LockHold& work) {
+  if (closes_session(api.program()) && !work.borrows_lease) return revoke(api, work);
+  api.stop_keep_alive();
+  exit_hold(api, work);
+}
+
+// clientv3 does not watch again when the member cancels a waiter's watch, as it does after a compaction. A mutex then
+// deletes its key. A candidate leaves its key to its session.
+void give_up_waiting(ProgramApi& api, LockHold& work, const rpc::WatchResponse& canceled) {
+  std::string& error = api.program().wait_error;
+  error = canceled.compact_revision != 0 ? wire_text(Errc::Compacted) : canceled.cancel_reason;
+  if (error.empty()) error = "lost watcher waiting for delete";
+  if (work.kind == LockHold::Kind::Election) return resigned(api, work);
+  resign(api, work);
+}
+
+void lose_session(ProgramApi& api, LockHold& work) {
+  api.stop_keep_alive();
+  if (api.has_correction(Correction::LostSessionEndsItsWatch) &&
+      work.phase == HoldPhase::WatchOwner)
+    api.unwatch(work.awaited);
+  work.phase = HoldPhase::Over;
+  api.fail_with(session_expired_text(api.program(), work));
+}
+
+// After a failed Resign, clientv3 has forgotten the key, so a second Resign sends nothing. A bare candidate's session
+// goes on, and keeps that key in everyone's way (etcd #22123).
+void resign_failed(ProgramApi& api, LockHold& work, const Error& error) {
+  Program& program = api.program();
+  if (work.ignores_expiry) {
+    work.phase = HoldPhase::Over;
+    return api.complain("Error: " + error.detail);
+  }
+  report_at_exit(program, error.detail);
+  resigned(api, work);
 }
 
 }  // namespace

@@ -36,7 +36,7 @@ rpc::RangeRequest newest_below_before(const Blob& name, std::int64_t revision) {
   return range;
 }
 
-rpc::TxnRequest stand_for(const Blob& name, const Blob& key, const Blob& value, LeaseId lease) {
+rpc::TxnRequest enter_queue(const Blob& name, const Blob& key, const Blob& value, LeaseId lease) {
   rpc::Compare absent;
   absent.target = rpc::CompareTarget::Create;
   absent.key = key;

@@ -20,7 +20,7 @@ rpc::RangeRequest oldest_below(const Blob& name);
 // Finds the predecessor that the candidate with this create revision waits for.
 rpc::RangeRequest newest_below_before(const Blob& name, std::int64_t revision);
 // Creates the candidate's key or finds the existing one, and reads the current holder.
-rpc::TxnRequest stand_for(const Blob& name, const Blob& key, const Blob& value, LeaseId lease);
+rpc::TxnRequest enter_queue(const Blob& name, const Blob& key, const Blob& value, LeaseId lease);
 // Deletes the candidate's key, unless it has been created anew since `revision`.
 rpc::TxnRequest resign_from(const Blob& key, std::int64_t revision);
 

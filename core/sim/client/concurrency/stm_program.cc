@@ -1,4 +1,16 @@
 // Implements a software transaction (STM): it records what it reads, and commits only if those keys are unchanged.
+//
+// The program moves an amount from one key to another. It reads both, and then writes both in one etcd transaction. If
+// a comparison fails, it tries again. The isolation level decides what it reads and what it compares:
+//
+//   level                   the second read is             the commit requires that
+//   ReadCommitted           of the newest revision         nothing, so an update can be lost
+//   RepeatableReads         of the newest revision         each key is as it was read
+//   Serializable            at the first read's revision   each key is as it was read
+//   SerializableSnapshot    at the first read's revision   also, no key to write has changed since the first read
+//
+// The last two are called pinned: all reads of an attempt see the store at one revision.
+//
 // from: etcd client/v3/concurrency/stm.go (stm, stmSerializable; cmps, commit)
 
 #include "base/strings/split.h"

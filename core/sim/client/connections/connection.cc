@@ -72,7 +72,8 @@ std::vector<std::uint32_t> candidates(const ClientConn& conn, const Route& route
   return out;
 }
 
-// Returns the first member that can take a request.
+// Returns the first member that can take a request. gRPC's rule is the first two tests: take a ready connection, and
+// pass over one that has failed. The rest is the simulator's way to show a dial that is still under way.
 std::optional<std::uint32_t> pick(const ConnectionContext& context, ClientConn& conn,
                                   const Route& route) {
   for (const std::uint32_t member : candidates(conn, route)) {
@@ -85,7 +86,7 @@ std::optional<std::uint32_t> pick(const ConnectionContext& context, ClientConn& 
     if (connection.reach == MemberReach::Refusing) return member;
     if (conn.avoids_silent_members) continue;
     if (connection.reach == MemberReach::Stalled) return member;
-    break;
+    break;  // wait for this dial, and do not try the endpoints after it
   }
   return std::nullopt;
 }
@@ -196,20 +197,21 @@ bool is_ready(const ConnectionContext& context, ClientConn& conn, std::uint32_t 
 
 // ---- Losing a connection
 
-void record_read(const ConnectionContext& context, ClientConn& conn, std::uint32_t member) {
+void on_message_read(const ConnectionContext& context, ClientConn& conn, std::uint32_t member) {
   Connection& connection = connection_to(context, conn, member);
   connection.last_read = context.now();
   connection.closes_at.reset();
 }
 
-void record_write(const ConnectionContext& context, ClientConn& conn, std::uint32_t member) {
+void on_message_written(const ConnectionContext& context, ClientConn& conn, std::uint32_t member) {
   if (!context.has_correction(Correction::ClientsAwaitAcknowledgments)) return;
   Connection& connection = connection_to(context, conn, member);
   if (connection.state == ConnectionState::Ready && !connection.unacknowledged_since)
     connection.unacknowledged_since = context.now();
 }
 
-Setback record_reset(const ConnectionContext& context, ClientConn& conn, std::uint32_t member) {
+Setback on_reset_by_member(const ConnectionContext& context, ClientConn& conn,
+                           std::uint32_t member) {
   const auto found = std::ranges::find(conn.connections, member, &Connection::member);
   if (found == conn.connections.end()) return {Setback::Kind::Refused, member};
   const bool was_ready = found->state == ConnectionState::Ready;

@@ -113,20 +113,23 @@ struct Route {
 std::optional<std::uint32_t> choose_member(ConnectionContext& context, ClientConn& conn,
                                            const Route& route, std::optional<Setback>& setback);
 // When a caller that waits should ask again. Without a time, it waits until a member's reach changes.
+// Connections are brought up to date only when someone looks at them, so this may dial.
 std::optional<Nanos> next_chance(const ConnectionContext& context, ClientConn& conn,
                                  const Route& route);
 // The endpoint that follows `member` in the round robin.
 std::uint32_t endpoint_after(const ClientConn& conn, std::uint32_t member);
+// Whether the handshake with the member is done. Like next_chance, it may dial.
 bool is_ready(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
 
 // ---- Losing a connection
 
 // A message has arrived, which postpones the next ping.
-void record_read(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
+void on_message_read(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
 // Something has been sent, for which TCP expects an acknowledgment.
-void record_write(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
+void on_message_written(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
 // The member's end of the connection is gone. Returns what that means to a request that was sent on it.
-Setback record_reset(const ConnectionContext& context, ClientConn& conn, std::uint32_t member);
+Setback on_reset_by_member(const ConnectionContext& context, ClientConn& conn,
+                           std::uint32_t member);
 // Returns when the first silent connection will be given up. gRPC pings only those `in_use`, by a call or a stream.
 std::optional<Nanos> schedule_pings(const ConnectionContext& context, ClientConn& conn,
                                     const server::EndpointSet& in_use);

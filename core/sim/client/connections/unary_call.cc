@@ -36,7 +36,7 @@ void send_attempt(CallContext& context, UnaryCall& call, std::uint32_t member) {
   // A request that is sent ahead of its handshake must not take effect after its caller has given up.
   if (call.has_deadline && (call.options.sends_timeout || call.is_connecting))
     message.timeout = Nanos(call.deadline - context.now());
-  record_write(context, context.conn, member);
+  on_message_written(context, context.conn, member);
   context.send(member, std::move(message));
 }
 
@@ -140,7 +140,7 @@ PhaseOrResult unary_call(CallContext& context, UnaryCall& call, const CallEvent&
       const auto* answer = get_if<CallAnswer>(&event);
       if (answer == nullptr)
         return after_failure(context, call, as_it_concerns(call, get<Setback>(event)));
-      record_read(context, context.conn, call.via);
+      on_message_read(context, context.conn, call.via);
       if (answer->error)
         return after_failure(context, call,
                              {Setback::Kind::ErrorResponse, call.via, answer->error});
@@ -157,6 +157,8 @@ PhaseOrResult unary_call(CallContext& context, UnaryCall& call, const CallEvent&
 
 }  // namespace
 
+// Runs the call until it has to wait, or has its result. The event is for the phase that was waiting. Send waits for
+// nothing, so it follows in the same step, and ignores the event.
 std::optional<CallResult> resume_call(CallContext& context, UnaryCall& call,
                                       const CallEvent& event) {
   for (;;) {
@@ -167,6 +169,7 @@ std::optional<CallResult> resume_call(CallContext& context, UnaryCall& call,
   }
 }
 
+// No event causes a first attempt. TimerFired is only a placeholder, which Send ignores.
 void send_call(CallContext& context, UnaryCall& call) {
   call.phase = UnaryPhase::Send;
   resume_call(context, call, TimerFired{});

@@ -58,8 +58,9 @@ struct CallOptions {
 struct CallAuth {
   std::string token;        // from the last login
   bool is_pending = false;  // the call has to log in before it sends its request
-  bool is_first = false;    // that login is part of making the client, within its dial timeout
-  bool has_failed = false;  // the call has ended with the login's error
+  // It is the first login of a new client. That one runs under the dial timeout, and not under the request's.
+  bool is_first = false;
+  bool has_failed = false;        // the call has ended with the login's error
   std::vector<Error> rejections;  // the errors after which the call logged in again
 
   ORRERY_FIELDS(token, is_pending, is_first, has_failed, rejections);

@@ -105,7 +105,7 @@ std::uint64_t start_etcdctl(ClientContext& context, const Call& call) {
 // etcdctl exits if it cannot log in. Only `endpoint health` reports that for one endpoint, and goes on to the next.
 CommandOutcome take_failed_login(ClientContext& context, Call& call, server::CallAnswer answer) {
   if (survives_failed_login(call)) return take_endpoint_result(context, call, std::move(answer));
-  record_failed_login(call);
+  mark_login_failed(call);
   return answer;
 }
 
@@ -115,6 +115,8 @@ bool has_found_member_down(const Call& call, const CallResult& result) {
   return !call.options.retries && error && error->code == Errc::Unavailable;
 }
 
+// Returns the answer with which the command ends, or nothing if it sends another request. A put that has succeeded
+// passes the two tests for failures, and take_response returns its answer.
 CommandOutcome take_result(ClientContext& context, Call& call, CallResult result) {
   server::CallAnswer& answer = result.answer;
   if (has_found_member_down(call, result))

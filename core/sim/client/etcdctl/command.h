@@ -6,7 +6,8 @@
 //   begin_command       it makes a client, chooses its deadline, and sends its first request
 //   on_command_result   it looks at each result, and either ends or sends another request
 //
-// Most commands, such as `put` and `get`, end with their first result. compound_calls.h has the others.
+// Most commands, such as `put` and `get`, end with their first result. Every response passes through take_response in
+// compound_calls.h, which hands theirs back, and goes on only for a command that needs several requests.
 //
 //   differs: a member ends a call at the client's own deadline, so timing decides whether etcdctl prints the member's
 //            error or its own "context deadline exceeded". Orrery's prints its own, except "no leader" for

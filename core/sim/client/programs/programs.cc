@@ -158,7 +158,7 @@ void begin_program(ClientContext& context, const BeginProgram& command) {
 // ---- Its inputs
 
 void on_program_result(ClientContext& context, std::uint64_t call, CallResult result) {
-  if (is_failed_login(context.call(call), result)) record_failed_login(context.call(call));
+  if (is_failed_login(context.call(call), result)) mark_login_failed(context.call(call));
   end_call(context, call, std::move(result.answer));
   notify_of_call(context, call);
 }

@@ -60,6 +60,16 @@ struct WatchWindow {
 // The ID of a watch until its create response arrives.
 inline constexpr std::int64_t kNoWatchId = -1;
 
+// `state` is how far the watch has come, and `phase` is how far the stream below it has (stream_phase.h). `canceling`
+// marks a watch whose end has been asked for:
+//
+//   moment                                    state      phase                                    canceling
+//   on its way to a member                    Opening    AwaitConnection, AwaitLogin or BackOff   no
+//   its create request is sent                Opening    Open                                     no
+//   the member has created it                 Open       Open                                     no
+//   its stream has broken                     Resuming   any, as for Opening                      no
+//   canceled before the create response       Leaving    as before                                no
+//   canceled later, and not yet confirmed     Open       Open                                     yes
 struct Watch : WatchReader, WatchWindow {
   // What its reader would say of it.
   enum class State : std::uint8_t {

@@ -97,7 +97,7 @@ bool read_response(ClientContext& context, Watch& watch, const rpc::WatchRespons
 // Returns true if the application has got the response.
 bool receive_response(ClientContext& context, Watch& watch, const rpc::WatchResponse& response) {
   if (context.is_running(watch.process))
-    record_read(context, context.conn_of(watch.process), watch.via);
+    on_message_read(context, context.conn_of(watch.process), watch.via);
   if (!watch.paused) return read_response(context, watch, response);
   watch.unread.push_back(response);
   return false;

@@ -15,7 +15,7 @@ void send_watch_call(ClientContext& context, const Watch& watch, server::WatchCa
   call.needs_leader = watch.needs_leader;
   describe_window(context, watch, call);
   if (context.is_running(watch.process))
-    record_write(context, context.conn_of(watch.process), watch.via);
+    on_message_written(context, context.conn_of(watch.process), watch.via);
   context.send(watch.via, std::move(call));
 }
 
@@ -60,6 +60,8 @@ StreamPhase reopen_later(ClientContext& context, const Watch& watch, std::uint64
 
 // ---- The way to a member
 
+// Without a user, this chooses a member and sends the create request. With one, it logs in instead, and
+// take_watch_token sends the request. A first login chooses its own member, and later ones use this choice.
 StreamPhase open_watch_stream(ClientContext& context, Watch& watch, std::uint64_t number) {
   const bool has_user = !watch.login.name.empty();
   const std::optional<Setback> setback = watch.setback;

@@ -101,7 +101,7 @@ void RealSession::grant() {
 void RealSession::try_to_hold() {
   const Blob value(lock_->value.view());  // the plan's Blob belongs to the run's thread
   const auto txn =
-      ask<rpc::TxnResponse>(client::stand_for(lock_->name, key_, value, LeaseId(lease_.load())));
+      ask<rpc::TxnResponse>(client::enter_queue(lock_->name, key_, value, LeaseId(lease_.load())));
   if (!txn) return;
   // The key exists already if an earlier attempt took effect without a response.
   const auto first_revision = [&](std::size_t op) {

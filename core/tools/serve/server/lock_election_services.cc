@@ -150,7 +150,7 @@ void LockElectionServices::try_to_acquire(Output output, Recipe& recipe) {
   recipe.phase = Phase::Try;
   const ExtraRequest& request = recipe.request;
   recipe.key = Blob(text("{}/{:x}", request.name.view(), request.lease.value()));
-  call(output, recipe, client::stand_for(request.name, recipe.key, request.value, request.lease));
+  call(output, recipe, client::enter_queue(request.name, recipe.key, request.value, request.lease));
 }
 
 void LockElectionServices::find_owner(Output output, Recipe& recipe) {

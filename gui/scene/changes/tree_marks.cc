@@ -12,6 +12,7 @@ namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kTagRangeCharacters = 18;
+constexpr int kEdgeSamples = 16;
 
 class TreeMarker {
  public:
@@ -19,7 +20,7 @@ class TreeMarker {
       : canvas_(canvas), edit_(edit), tree_(std::move(tree)) {}
 
   void draw() {
-    if (edit_.removed.size() == 1) draw_ghost(edit_.removed.front());
+    if (edit_.removed.size() == 1 && !tree_.has_inset) draw_ghost(edit_.removed.front());
     const std::vector<TreeRotation> none;
     const std::vector<TreeRotation>& rotations = tree_.has_inset ? none : edit_.rotations;
     for (const TreeRotation& rotation : rotations) draw_rotation(rotation);
@@ -49,7 +50,19 @@ class TreeMarker {
     return found == tree_.nodes.end() ? nullptr : &found->second;
   }
 
-  std::optional<Rect> take_first_free(Size size, const std::vector<Point>& corners) {
+  bool covers_an_edge(const Rect& at) const {
+    return std::ranges::any_of(tree_.edges, [&](const Line& edge) {
+      for (int i = 0; i <= kEdgeSamples; ++i) {
+        if (at.contains(edge.point_at(static_cast<double>(i) / kEdgeSamples))) return true;
+      }
+      return false;
+    });
+  }
+
+  // A place that covers an edge is the last resort.
+  std::optional<Rect> take_first_free(Size size, std::vector<Point> corners) {
+    std::ranges::stable_partition(corners,
+                                  [&](Point one) { return !covers_an_edge(Rect(one, size)); });
     for (const Point corner : corners) {
       const Rect at(corner, size);
       const auto covers = [&](const Rect& other) { return other.intersects(at); };
@@ -122,7 +135,7 @@ class TreeMarker {
           was_left ? parent->left() - size.width() - px(10) : parent->right() + px(10);
       corners.insert(corners.begin(), {{x, parent->bottom() + px(14)}, {aside, parent->top()}});
     }
-    const auto at = take_first_free(size, corners);
+    const auto at = take_first_free(size, std::move(corners));
     if (!at) return;
     // It has the node's name, so that the node moves to where its ghost stands.
     canvas_.picture().begin({.name = "node " + range_label(range), .quiet = true});

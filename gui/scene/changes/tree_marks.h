@@ -40,8 +40,9 @@ struct DrawnTree {
   Rect area = {};
   std::map<Interval, Rect> nodes = {};  // those that have a box of their own
   std::vector<Rect> taken = {};         // all boxes and labels
-  Bytes prefix = {};                    // that the labels leave out
-  bool has_inset = false;               // which shows the rotations
+  std::vector<Line> edges = {};
+  Bytes prefix = {};       // that the labels leave out
+  bool has_inset = false;  // which shows the rotations and what was removed
 };
 
 void draw_tree_marks(Canvas& canvas, const TreeEdit& edit, DrawnTree tree);

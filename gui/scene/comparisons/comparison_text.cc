@@ -90,8 +90,11 @@ class ComparisonDescriber {
     const std::string gap = text("n{} needs entry {}, but n{}'s log starts at {}.", one.follower,
                                  one.needed.value(), one.leader, one.first.value());
     if (one.snapshot == Index(0)) return gap + " So only a snapshot can bring it up to date.";
-    return text("{} So {} {} a snapshot through entry {}.", gap, member_,
-                on_.member == one.leader ? "sends" : "replaces its log with", one.snapshot.value());
+    // When the leader decides, it has not yet added what it has applied since its last snapshot.
+    const bool is_leader = on_.member == one.leader;
+    return text("{} So {} {} a snapshot through entry {}{}.", gap, member_,
+                is_leader ? "sends" : "replaces its log with", one.snapshot.value(),
+                is_leader && on_.held ? " or later" : "");
   }
 
   std::string operator()(const ReadBound& one) const {

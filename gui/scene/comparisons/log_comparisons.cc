@@ -183,8 +183,12 @@ std::optional<Comparison> standing_snapshot_need(const sim::World& world, std::u
   const raft::Progress* progress = raft.progress()->find(world.member(no).id());
   if (progress == nullptr || progress->match + 1 >= raft.log().first_index()) return std::nullopt;
   const MemberLog log(world.member(no));
-  const SnapshotNeed need{leader, no, Index(log.last() + 1), raft.log().first_index(),
-                          progress->pending_snapshot};
+  SnapshotNeed need{leader, no, Index(log.last() + 1), raft.log().first_index()};
+  // Raft asks for its last snapshot, but the member sends all that it has applied since then too.
+  for (const auto& [id, transfer] : world.member(leader).running().snap_send.transfers) {
+    if (transfer.to_no == no && progress->pending_snapshot != Index(0))
+      need.snapshot = transfer.index;
+  }
   if (!log.is_readable() || need.needed >= need.first) return std::nullopt;
   return Comparison{.detail = need, .member = leader};
 }

@@ -47,7 +47,7 @@ std::vector<std::string> segment_labels(const BarSegment& segment) {
   const ShownBatch& batch = segment.batch;
   if (batch.state == AwaitsRestart)
     return {"the rest waits for a restart", "after a restart", "the rest", ""};
-  if (batch.state == Next) return {name + ": next", "next", ""};
+  if (batch.state == Next) return {name + ": next to run", name + ": next", "next", ""};
   if (batch.state == Later) return {name, numbers, ""};
   const std::string count = with_commas(batch.deleted);
   const std::string done = text("{}: {} deleted", name, count);

@@ -597,6 +597,7 @@ class TreePainter {
       places_.emplace_back(
           Point(x - box_.width() / 2, top + pitch * static_cast<double>(box.level)), box_);
     }
+    if (has_inset() && !inset_->is_whole_tree()) draw_ground_of_rotation();
     for (std::size_t i = 1; i < places_.size(); ++i) draw_edge(i);
     const std::vector<std::string> labels = node_labels();
     for (std::size_t i = 0; i < places_.size(); ++i) {
@@ -613,7 +614,43 @@ class TreePainter {
     drawn_.area = area;
     drawn_.prefix = prefix_;
     drawn_.has_inset = has_inset();
-    draw_tree_marks(canvas_, edit_, drawn_);
+    draw_tree_marks(canvas_, has_inset() ? edit_since_inset() : edit_, drawn_);
+  }
+
+  // Shows where the inset's part of the tree has gone: the subtree of its highest node, level by level.
+  void draw_ground_of_rotation() {
+    const auto node_at = [&](const Interval& range) -> const TreeNode& {
+      return nodes_[position_of_range(nodes_, range)];
+    };
+    const TreeNode& top = node_at(std::ranges::min(
+        inset_->ranges(), {}, [&](const Interval& one) { return node_at(one).place.depth; }));
+    std::map<std::size_t, Rect> levels;
+    for (std::size_t i = 0; i < places_.size(); ++i) {
+      const TreeBox& box = layout_.boxes[i];
+      if (box.node >= top.first && box.node < top.end)
+        levels[box.level] = levels[box.level].united(places_[i]);
+    }
+    canvas_.picture().begin({.name = "rotated part", .quiet = true});
+    const double pad = px(5);
+    std::optional<double> above;
+    for (const auto& [level, at] : levels) {
+      const Point corner(at.left() - pad, above.value_or(at.top() - pad));
+      canvas_.picture().box(Rect(corner, at.bottom_right() + Point(pad, pad)), Color::Faint);
+      above = at.bottom() + pad;
+    }
+  }
+
+  // A node that the inset draws gets a tag if its color differs from that there, even if it is new.
+  TreeEdit edit_since_inset() const {
+    TreeEdit out = edit_;
+    std::erase_if(out.nodes,
+                  [&](const NodeEdit& one) { return inset_->is_red(one.range).has_value(); });
+    for (const Interval& range : inset_->ranges()) {
+      const bool is_red = nodes_[position_of_range(nodes_, range)].place.red;
+      out.nodes.push_back({range, inset_->is_red(range) != is_red, is_red});
+    }
+    std::ranges::sort(out.nodes, std::less<>(), &NodeEdit::range);
+    return out;
   }
 
   void begin(const char* kind, std::size_t node) {
@@ -653,9 +690,10 @@ class TreePainter {
         {.name = text("edge {} {}", range_label(range_of(low)), range_label(range_of(high))),
          .quiet = true});
     const double end = places_[i].top() - (box.path_top != box.node ? px(15) : 0);
-    canvas_.picture().line({parent.centre().x(), parent.bottom()}, {places_[i].centre().x(), end},
-                           is_walked ? Color::Accent : Color::Wire, px(is_walked ? 2 : 1.4),
-                           has_lookup() && !is_walked);
+    const Line& edge = drawn_.edges.emplace_back(Point(parent.centre().x(), parent.bottom()),
+                                                 Point(places_[i].centre().x(), end));
+    canvas_.picture().line(edge.p1(), edge.p2(), is_walked ? Color::Accent : Color::Wire,
+                           px(is_walked ? 2 : 1.4), has_lookup() && !is_walked);
   }
 
   // The hidden ancestors of a box, from the top. A long path has a gap in its middle.
@@ -830,7 +868,8 @@ class TreePainter {
     if (is_on_path(node) && lookup_.key < range_of(node).begin)
       return fitting({"begins after " + key_label(), "start > " + key_label(), "start > key"});
     if (is_on_path(node) && before_end(lookup_.key, nodes_[node].place.largest_end))
-      return fitting({text("{} > {}", max, key_label()), max + " > key", "max > key"});
+      return fitting({text("{} comes after {}", max, key_label()),
+                      text("{} > {}", max, key_label()), max + " > key", "max > key"});
     return is_new ? fitting({"new, " + max, "new"}) : max;
   }
 
@@ -857,8 +896,15 @@ class TreePainter {
     std::vector<std::string> titles;
     canvas_.picture().begin({.name = "tag of the tree", .quiet = true});
     if (has_inset()) {
-      canvas_.write(Rect(0, line.top(), margins_.inset, line.height()), "Before", Color::Muted,
-                    Face::Label, Align::Centre);
+      // The inset lies between the edit and the rotations.
+      const bool adds = edit_.removed.empty();
+      const std::string edited =
+          text("{} {}", range_label(adds ? edit_.added.front() : edit_.removed.front(), prefix_),
+               adds ? "added" : "removed");
+      canvas_.write(
+          Rect(0, line.top(), margins_.inset, line.height()),
+          canvas_.fitting({"With " + edited, "Before"}, margins_.inset - px(8), Face::Label),
+          Color::Muted, Face::Label, Align::Centre);
       const TreeRotation& first = edit_.rotations.front();
       const std::string turn = edit_.rotations.size() == 1
                                    ? text("After a {} rotation", first.direction())
@@ -907,7 +953,7 @@ class TreePainter {
       const std::string range = range_label(lookup_.removed.back(), prefix_);
       const std::size_t others = lookup_.removed.size() - 1;
       // Without room for the sentence, the box of the removed range says as much.
-      return {range + (others == 0 ? "" : text(" and {} more", others)) + " left the tree",
+      return {range + (others == 0 ? " was" : text(" and {} more were", others)) + " removed",
               text("{} removed", counted(others + 1, "range")), ""};
     }
     if (has_lookup() && !nodes_.empty() && prefix_.empty() && !footer_.has_band()) {
@@ -916,7 +962,12 @@ class TreePainter {
                         : text("The key lies in {}", counted(hits, "range")),
               ""};
     }
-    if (prefix_.empty()) return {""};
+    // The rows of ranges have their own legend.
+    const bool explains_max = footer_.has_band() && !nodes_.empty() && margins_.beside == 0 &&
+                              margins_.below < rows_height() - 1e-6;
+    if (prefix_.empty() && !explains_max) return {""};
+    if (prefix_.empty())
+      return {"max: the last end in a node's subtree", "max: subtree's last end", ""};
     return {"Ranges under " + key_text(prefix_), "under " + key_text(prefix_), ""};
   }
 
@@ -950,8 +1001,10 @@ class TreePainter {
       const std::string moves = counted(moves_.size(), "move");
       canvas_.link(
           line,
-          canvas_.fitting({"Step through " + moves, moves}, line.width() - px(50),
-                          Face::DenseStrong),
+          canvas_.fitting(
+              {edit_.removed.empty() ? "Step through the insertion" : "Step through the removal",
+               "Step through it", moves},
+              line.width() - px(50), Face::DenseStrong),
           {.name = text("Step through the {} of this change", moves), .view_action = "move 0"});
     } else if (lookup_.path.size() > 1) {
       canvas_.link(

@@ -43,9 +43,14 @@ std::optional<LogMessage> message_of(const Comparison& on, const LogWindow& wind
   }
   const auto* need = on.as<SnapshotNeed>();
   if (need == nullptr || need->snapshot == Index(0)) return std::nullopt;
-  return LogMessage{{need->leader, need->needed.value()},
-                    {need->follower, need->needed.value()},
-                    {text("snapshot through entry {}", need->snapshot.value()), "snapshot"}};
+  // It runs in the last column that the snapshot covers.
+  const auto after = std::ranges::upper_bound(window.columns(), need->snapshot.value());
+  if (after == window.columns().begin()) return std::nullopt;
+  return LogMessage{{need->leader, *std::prev(after)},
+                    {need->follower, *std::prev(after)},
+                    {text("snapshot through entry {}{}", need->snapshot.value(),
+                          on.held && on.member == need->leader ? " or later" : ""),
+                     "snapshot"}};
 }
 
 class LogMarker {
@@ -70,6 +75,9 @@ class LogMarker {
     canvas_.picture().begin({.name = "compared", .quiet = true});
     if (!route_.empty()) draw_arrival();
     if (const auto* count = on_.as<CommitCount>()) return draw_copies(*count);
+    if (const auto* need = on_.as<SnapshotNeed>()) return draw_snapshot_to_come(*need);
+    if (const auto* wait = on_.as<ReadIndexWait>(); wait != nullptr && draw_unapplied(*wait))
+      return;
     if (const std::uint64_t index = compared_column(on_); index != 0)
       label_below({on_.member, index}, {text("read index {}", index)});
   }
@@ -103,7 +111,7 @@ class LogMarker {
   }
 
   Rect lane_at(double y, double from, double to) const {
-    return {from, y - px(kLogLane / 2), to - from, px(kLogLane)};
+    return {from, y - px(kLogLane / 2), to - from, px(kLogLane - 2)};
   }
 
   void draw_arrival() {
@@ -133,6 +141,37 @@ class LogMarker {
     if (!at || !grid_.has_lanes) return;
     draw_tag_near(canvas_, lane_at(lane_below(*at), grid_.left, canvas_.width() - px(4)),
                   at->centre().x(), labels, color_);
+  }
+
+  // The member's cells from `first` to `last`, as far as they are in sight. Null if none is.
+  Rect span_of(std::uint32_t member, Index first, Index last) const {
+    Rect out;
+    for (const std::uint64_t index : window_.columns()) {
+      if (Index(index) >= first && Index(index) <= last)
+        out = out.united(cell({member, index}).value_or(Rect()));
+    }
+    return out;
+  }
+
+  void draw_snapshot_to_come(const SnapshotNeed& need) {
+    if (window_.rows()[need.follower - 1].log.last() >= need.needed.value()) return;
+    const Rect span = span_of(need.follower, need.needed, need.snapshot);
+    if (!span.is_null()) canvas_.outline(span, Color::None, color_, px(1.4), true);
+  }
+
+  // Frames the entries that the read waits for. Returns whether it has named the read index.
+  bool draw_unapplied(const ReadIndexWait& wait) {
+    const Rect span = span_of(on_.member, wait.applied + 1, wait.read_index);
+    if (span.is_null() || !grid_.has_lanes) return false;
+    canvas_.outline(span.adjusted(-px(2), -px(2), px(2), px(1)), Color::None, color_, px(1.4),
+                    true);
+    const std::string index = text("read index {}", wait.read_index.value());
+    const std::vector<std::string> labels{"not yet applied, up to " + index,
+                                          "not applied; " + index};
+    if (tag_size(canvas_, labels.back()).width() > span.width()) return false;
+    draw_tag_near(canvas_, lane_at(lane_below(span), span.left(), span.right()), span.right(),
+                  labels, color_);
+    return true;
   }
 
   void draw_copies(const CommitCount& count) {

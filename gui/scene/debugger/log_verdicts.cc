@@ -98,7 +98,7 @@ std::optional<LogEquation> equation_of(const Comparison& on) {
                        "<",
                        {text("n{}'s log starts at {}", need->leader, need->first.value()),
                         text("starts at {}", need->first.value())},
-                       "so a snapshot"};
+                       "so it gets a snapshot"};
   }
   if (const auto* check = on.as<ConsistencyCheck>()) return consistency_equation(on, *check);
   const auto* wait = on.as<ReadIndexWait>();
@@ -121,6 +121,22 @@ std::optional<LogEquation> equation_of_unanswered_read(const LogWindow& window) 
                        ""};
   }
   return std::nullopt;
+}
+
+// Until a voter answers, there is only the candidate's half of the comparison.
+std::optional<LogEquation> equation_of_election(const LogWindow& window) {
+  const LogRow* row = leading_candidate(window);
+  if (row == nullptr) return std::nullopt;
+  const raft::Raft& raft = row->log.running()->raft;
+  const raft::EntryId last = raft.log().last_entry();
+  return LogEquation{
+      "Election",
+      {text("n{}'s last entry: term {}, index {}", row->no, last.term.value(), last.index.value()),
+       text("n{}'s last entry", row->no)},
+      "against",
+      {"each voter's last entry", "a voter's"},
+      "",
+      {last.term, Term(0)}};
 }
 
 class LogVerdictPainter {
@@ -294,13 +310,28 @@ class LogVerdictPainter {
 
 }  // namespace
 
+const LogRow* leading_candidate(const LogWindow& window) {
+  if (window.leader() != 0) return nullptr;
+  const LogRow* out = nullptr;
+  for (const LogRow& row : window.rows()) {
+    const server::VolatileState* memory = row.log.running();
+    // A member may refuse without a look at the logs.
+    if (row.change != nullptr && row.change->as<narration::VoteRefused>() != nullptr)
+      return nullptr;
+    if (memory == nullptr || memory->raft.role() != raft::RoleName::Candidate) continue;
+    if (out == nullptr || memory->raft.term() > out->log.running()->raft.term()) out = &row;
+  }
+  return out;
+}
+
 void draw_log_verdict(Canvas& canvas, const LogWindow& window, const LogGrid& grid,
                       const Rect& strip, const Comparison* fact) {
   LogVerdictPainter painter(canvas, strip, grid);
   canvas.picture().begin({.name = "verdict", .quiet = true});
   canvas.picture().box(Rect(strip.left(), strip.top(), strip.width(), 1), Color::Line);
-  const std::optional<LogEquation> equation =
+  std::optional<LogEquation> equation =
       fact != nullptr ? equation_of(*fact) : equation_of_unanswered_read(window);
+  if (fact == nullptr && !equation) equation = equation_of_election(window);
   if (equation)
     return painter.draw_equation(*equation,
                                  fact == nullptr ? Color::Accent : comparison_color(*fact));
@@ -310,7 +341,7 @@ void draw_log_verdict(Canvas& canvas, const LogWindow& window, const LogGrid& gr
   if (leader == 0) {
     canvas.write(
         strip,
-        canvas.fitting({"Without a leader, nobody counts copies.", ""}, strip.width(), Face::Small),
+        canvas.fitting({"There is no leader to commit entries.", ""}, strip.width(), Face::Small),
         Color::Muted, Face::Small);
     return;
   }

@@ -15,4 +15,7 @@ inline constexpr double kTallVerdictStrip = 46;
 void draw_log_verdict(Canvas& canvas, const LogWindow& window, const LogGrid& grid,
                       const Rect& strip, const Comparison* fact);
 
+// The candidate of the highest term. Null if there is none, if the cluster has a leader, or if a refusal is shown.
+const LogRow* leading_candidate(const LogWindow& window);
+
 }  // namespace orrery::scene

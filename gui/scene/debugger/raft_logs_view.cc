@@ -86,6 +86,7 @@ class LogPainter {
       standing_ = standing_log_comparison(scene_.now);
     lay_out_rows();
     lay_out_columns();
+    if (fact() == nullptr && verdict_height_ > 0) candidate_ = leading_candidate(window_);
     draw_header();
     if (fact() != nullptr) draw_log_marks_behind(canvas_, window_, grid_, *fact());
     for (const auto& [no, top] : grid_.tops) {
@@ -363,6 +364,9 @@ class LogPainter {
 
   std::string progress_of(const LogRow& row) const {
     if (row.progress == nullptr) return {};
+    // Its nextIndex already lies behind the snapshot, and is not the entry that it lacks.
+    if (row.progress->state == raft::ProgressState::Snapshot)
+      return text("matchIndex {}, snapshot due", row.progress->match.value());
     return text("matchIndex {}, nextIndex {}", row.progress->match.value(),
                 row.progress->next.value());
   }
@@ -514,7 +518,7 @@ class LogPainter {
     }
     canvas_.picture().end_part();
     if (!has_cell && !columns().empty())
-      draw_far_behind(row, span(columns().size(), y, grid_.cell_height));
+      draw_far_behind(row, span(columns().size(), y, grid_.cell_height).adjusted(px(6), 0, 0, 0));
     if (scene_.hides_commit) return;
     const double below = y + grid_.cell_height + px(has_markers_ ? 2.5 : 1.5);
     if (const std::size_t count = count_up_to(std::min(row.log.committed(), row.log.last()));
@@ -545,8 +549,8 @@ class LogPainter {
 
   void draw_applied_marker(Point at) {
     canvas_.picture().add({.kind = Shape::Kind::Icon,
-                           .at = Rect::around(at, px(has_markers_ ? 4.5 : 3.4)),
-                           .pen = Color::Muted,
+                           .at = Rect::around(at, px(has_markers_ ? 6 : 3.4)),
+                           .pen = Color::Text,
                            .icon = Icon::Arrow,
                            .angle = -90});
   }
@@ -558,9 +562,10 @@ class LogPainter {
     const std::string label = text("snapshot through {}", index);
     const std::string start = text("starts at {}", row.log.first());
     canvas_.write(at,
-                  canvas_.fitting({"in a snapshot; the log " + start, "the log " + start,
-                                   "snapshot", "snap", "S"},
-                                  at.width() - px(4), Face::Small),
+                  canvas_.fitting(
+                      {"discarded after a snapshot; the log " + start,
+                       "discarded; the log " + start, "the log " + start, "snapshot", "snap", "S"},
+                      at.width() - px(4), Face::Small),
                   Color::Muted, Face::Small, Align::Centre);
     canvas_.picture().item(
         {.area = at, .name = text("n{}: {}{}", row.no, label, highlight.suffix())});
@@ -769,7 +774,7 @@ class LogPainter {
                             !scene_.evidence.names(narration::NamedItem::Kind::Entries) &&
                             index == window_.followed()->touched;
     has_outlined_ |= is_subject;
-    draw_cell(at, look, is_subject);
+    draw_cell(at, look, is_subject || (&row == candidate_ && index == row.log.last()));
     canvas_.outline(at, Color::None, is_compared ? compared_color() : Color::None, 2,
                     look.unsynced);
     write_cell(at, entry, look);
@@ -935,7 +940,7 @@ class LogPainter {
           [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Bad, 2, false); });
     }
     if (has_snapshot_) {
-      add("snapshot",
+      add(footer_.has_band() ? "end of the last snapshot" : "snapshot",
           [&](const Rect& at) { picture.box(Rect::around(at.centre(), px(2.5)), Color::Muted); });
     }
     if (has_blocked_) {
@@ -945,6 +950,19 @@ class LogPainter {
       add(touch_legend(*window_.followed()),
           [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Accent, 1.6, false); });
     }
+    if (footer_.has_band()) draw_headline_legend(line);
+  }
+
+  // See evidence_marks.h.
+  void draw_headline_legend(Rect& line) {
+    const bool names_entries = scene_.evidence.names(narration::NamedItem::Kind::Entries);
+    if (!names_entries && !scene_.evidence.names(narration::NamedItem::Kind::Member)) return;
+    canvas_.legend_item(line, "in the headline", [&](const Rect& at) {
+      canvas_.picture().round(at.adjusted(0, 0, -px(11), 0), Color::Accent);
+      if (names_entries)
+        canvas_.outline(at.adjusted(px(5), px(1), 0, -px(1)), Color::None, Color::Accent, 1.6,
+                        false);
+    });
   }
 
   void draw_footer() {
@@ -962,6 +980,10 @@ class LogPainter {
     footer_.name(reason.text);
     ViewCaption caption = scene_.comparison != nullptr || change.empty() ? reason : change;
     const bool is_selected = links_.entry != 0 && scene_.comparison == nullptr;
+    if (caption.empty() && candidate_ != nullptr && window_.followed() == nullptr) {
+      caption = {text("n{} is a candidate, and needs the votes of a majority.", candidate_->no),
+                 Color::Accent};
+    }
     if (is_selected || (caption.empty() && footer_.has_band())) caption = entry;
     // The verdict says as much as the caption, so in a low panel the legend keeps its line.
     if (footer_.has_band() || is_selected) footer_.write(caption);
@@ -981,6 +1003,7 @@ class LogPainter {
   LogWindow window_;
   SelectionLinks links_;
   std::optional<Comparison> standing_;
+  const LogRow* candidate_ = nullptr;                     // whose election the verdict is about
   std::map<CellKey, std::vector<std::string>> contents_;  // empty unless the cells are wide
   std::map<CellKey, std::string> summaries_;
   std::set<std::uint32_t> noted_;  // the members whose change has a line of its own

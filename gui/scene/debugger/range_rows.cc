@@ -175,12 +175,16 @@ class RangeRowPainter {
     const Rect line(area_.left(), area_.top(), area_.width(), px(kRangeRowsHeader - 2));
     canvas_.picture().begin({.name = "looked-up key", .quiet = true});
     Rect legend = from_x(line, bars_.right() + px(10));
+    canvas_.picture().round(legend.adjusted(-px(4), 0, 0, 0), Color::Faint);
     canvas_.legend_item(
         legend,
         canvas_.fitting({"max: the last end in its subtree", "max"}, legend.width() - px(21),
                         Face::Small),
         [&](const Rect& at) { draw_whisker(at.left(), at.right(), at.centre().y(), Color::Text); });
-    const Rect above(Point(line.left(), line.top()), Point(bars_.right() + px(4), line.bottom()));
+    const double left = has_lookup()
+                            ? canvas_.write(line, "visit", Color::Muted, Face::Small) + px(6)
+                            : line.left();
+    const Rect above(Point(left, line.top()), Point(bars_.right() + px(4), line.bottom()));
     if (!has_lookup()) {
       const Rect at = from_x(above, bars_.left());
       canvas_.write(at,

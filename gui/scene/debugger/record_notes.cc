@@ -27,13 +27,15 @@ bool is_dropped(const KeyRecord& record) {
   return record.state == KeyRecord::State::Pending || record.state == KeyRecord::State::Gone;
 }
 
-// A note breaks between its verdict and its reason, if it can.
-std::vector<std::string> note_lines(const Canvas& canvas, const std::string& label, double width) {
+// A note breaks between its verdict and its reason, if it can. Two short lines keep it apart from the next note.
+std::vector<std::string> note_lines(const Canvas& canvas, const std::string& label, double width,
+                                    bool has_two_lines) {
   const std::size_t colon = label.find(": ");
   const auto fits = [&](const std::string& words) {
     return canvas.text_width(words, Face::Small) <= width;
   };
-  if (colon != std::string::npos && !fits(label) && fits(label.substr(colon + 2)))
+  if (colon != std::string::npos && (has_two_lines || !fits(label)) &&
+      fits(label.substr(colon + 2)))
     return {label.substr(0, colon + 1), label.substr(colon + 2)};
   return wrapped(canvas.measurer(), label, Face::Small, width);
 }
@@ -54,7 +56,7 @@ void draw_record_note(Canvas& canvas, const RevisionWindow& window, const Revisi
                          Point(end, box.centre().y() + pitch / 2));
   for (const std::string& label : compaction_note(window, window.rows()[row], record)) {
     if (line.width() < canvas.px(20)) return;
-    const auto lines = note_lines(canvas, label, line.width() - 2);
+    const auto lines = note_lines(canvas, label, line.width() - 2, lines_below > 1);
     if (lines.size() > std::max<std::size_t>(1, lines_below) || joined(lines, " ") != label)
       continue;
     for (const std::string& one : lines) {
@@ -98,15 +100,16 @@ std::vector<std::string> compaction_note(const RevisionWindow& window, const Key
     return {};
   const auto next = row.records.upper_bound(record.revision);
   const bool is_replaced = next != row.records.end() && next->first <= at;
+  const char* const fate = record.state == KeyRecord::State::Pending ? "to drop" : "dropped";
   if (is_dropped(record) && record.tombstone) {
-    if (record.revision == at) return {"dropped"};
-    return {text("dropped: deleted before {}", at), text("deleted before {}", at), "dropped"};
+    if (record.revision == at) return {fate};
+    return {text("{}: deleted before {}", fate, at), text("{}: before {}", fate, at), fate};
   }
   if (is_dropped(record)) {
-    if (!is_replaced) return {"dropped"};
+    if (!is_replaced) return {fate};
     const char* const verb = next->second.tombstone ? "deleted" : "replaced";
-    return {text("dropped: {} at {}", verb, next->first), text("{} at {}", verb, next->first),
-            "dropped"};
+    return {text("{}: {} at {}", fate, verb, next->first), text("{} at {}", verb, next->first),
+            fate};
   }
   if (is_replaced || (record.tombstone && record.revision < at)) return {"kept"};
   if (record.tombstone)

@@ -88,7 +88,10 @@ void RevisionAxis::draw_ground() const {
                   .name = text("Compaction line: the history begins at revision {}", compacted_)});
   }
   picture.begin({.name = "now", .quiet = true});
-  picture.line({now_, area_.top()}, {now_, area_.bottom()}, Color::Wire, 1);
+  // The tracks end here, so a line through the rows would only cross their labels.
+  const Rect now(now_ + canvas_.px(5), area_.top(), canvas_.px(40), canvas_.px(19));
+  picture.line({now_, now.top()}, {now_, now.bottom()}, Color::Wire, 1);
+  canvas_.write(now, "now", Color::Muted, Face::Small);
 }
 
 void RevisionAxis::draw_keys(const Rect& line, const backend::Backend& backend,

@@ -8,6 +8,7 @@
 #include "gui/scene/changes/change_text.h"
 #include "gui/scene/debugger/record_notes.h"
 #include "gui/scene/queries/entry_effects.h"
+#include "narration/watcher_owners.h"
 
 namespace orrery::scene {
 namespace {
@@ -94,10 +95,10 @@ void RevisionMarks::draw_behind() {
                          .alpha = 0.5});
 }
 
-void RevisionMarks::draw_on_top() {
+void RevisionMarks::draw_on_top(const Scene& scene) {
   canvas_.picture().begin({.name = "change mark", .quiet = true});
   if (round_ != nullptr) {
-    draw_scan();
+    draw_scan(scene);
   } else if (read_ != nullptr) {
     draw_read(*read_);
   } else if (window_.passed_compare() != nullptr) {
@@ -123,6 +124,16 @@ void RevisionMarks::write_result(std::size_t row, const std::string& result, Col
   canvas_.write(at, result, color, Face::DenseStrong);
 }
 
+// Why the step has nothing to do with a key.
+void RevisionMarks::write_exclusion(std::size_t row, const std::vector<std::string>& reasons) {
+  if (grid_.results == 0) return;
+  const Rect at(grid_.results, y_of(row), canvas_.width() - grid_.results - 1, grid_.pitch);
+  canvas_.picture().begin(
+      {.name = "result of " + key_text(window_.rows()[row].key), .quiet = true});
+  canvas_.write(at, canvas_.fitting(reasons, at.width() - 1, Face::Small), Color::Muted,
+                Face::Small);
+}
+
 // The line is at the right edge of the revision's column, so the read sees what is left of it.
 void RevisionMarks::draw_read(const narration::RevisionRead& read) {
   const Color color = read.error ? Color::Bad : Color::Accent;
@@ -145,7 +156,11 @@ void RevisionMarks::draw_read(const narration::RevisionRead& read) {
   // The rows may be only a part of the response.
   write_result_heading(found == read.count ? "result" : "value then");
   for (std::size_t i = 0; i < window_.rows().size(); ++i) {
-    if (range.holds(window_.rows()[i].key)) draw_read_of_key(i, read.revision, x);
+    if (range.holds(window_.rows()[i].key)) {
+      draw_read_of_key(i, read.revision, x);
+    } else if (!read.range_end.empty()) {
+      write_exclusion(i, {"not in range", "not asked", ""});
+    }
   }
 }
 
@@ -162,8 +177,8 @@ void RevisionMarks::draw_read_of_key(std::size_t index, std::int64_t revision, d
   if (from < x) {
     canvas_.picture().line({from - record_inset(canvas_, grid_), y}, {x, y}, Color::Accent,
                            canvas_.px(2));
-    canvas_.picture().circle({x, y}, canvas_.px(3), Color::Accent);
   }
+  canvas_.picture().circle({x, y}, canvas_.px(3), Color::Accent);
   canvas_.picture().item({.area = Rect::around({x, y}, canvas_.px(3)),
                           .name = text("The read sees the record of {} from revision {}",
                                        key_text(row.key), seen->revision)});
@@ -193,18 +208,35 @@ void RevisionMarks::draw_compare(const narration::CompareFailed& finding, bool h
   write_result(index, outcome, color);
 }
 
-void RevisionMarks::draw_scan() {
+void RevisionMarks::draw_scan(const Scene& scene) {
   const std::string span = text("from {} to {}", round_->min_revision, round_->current_revision);
   const double middle = (x_of(round_->min_revision) + x_of(window_.last()) + grid_.step) / 2;
   canvas_.picture().begin({.name = "scan", .quiet = true});
-  draw_tag_near(canvas_, tag_line(), middle, {"the catch-up scans " + span, "scan " + span},
-                Color::Accent);
+  std::vector<std::string> labels{"the catch-up scans " + span, "scan " + span};
+  // The scan begins where the watcher that is furthest behind stands.
+  for (const watch::PendingSend& send : round_->sends) {
+    const watch::Watcher* watcher = window_.running()->watches.find(send.who);
+    if (watcher == nullptr || watcher->min_revision != round_->min_revision) continue;
+    labels.insert(labels.begin(),
+                  text("{} watches {} and still needs the revisions {}",
+                       narration::WatcherOwners(scene.now, scene.member).find(send.who).name,
+                       range_label(interval_of(watcher->key, watcher->range_end)), span));
+    break;
+  }
+  draw_tag_near(canvas_, tag_line(), middle, labels, Color::Accent);
   if (events_.empty()) return;
   write_result_heading("to send");
   for (std::size_t i = 0; i < window_.rows().size(); ++i) {
     const std::size_t count = events_.at(window_.rows()[i].key).size();
-    write_result(i, count == 0 ? "none" : counted(count, "event"),
-                 count == 0 ? Color::Muted : Color::Accent);
+    bool is_watched = count > 0;
+    round_->group.watchers_for(window_.rows()[i].key,
+                               [&](watch::WatcherKey) { is_watched = true; });
+    if (is_watched) {
+      write_result(i, count == 0 ? "none" : counted(count, "event"),
+                   count == 0 ? Color::Muted : Color::Accent);
+    } else {
+      write_exclusion(i, {"not watched", "unwatched", "none"});
+    }
   }
 }
 

@@ -51,7 +51,7 @@ class RevisionMarks {
   RecordRole role_of(const KeyLine& row, const KeyRecord& record) const;
   // Before and after the records.
   void draw_behind();
-  void draw_on_top();
+  void draw_on_top(const Scene& scene);
 
  private:
   double y_of(std::size_t row) const;
@@ -60,8 +60,9 @@ class RevisionMarks {
   void draw_read(const narration::RevisionRead& read);
   void draw_read_of_key(std::size_t index, std::int64_t revision, double x);
   void draw_compare(const narration::CompareFailed& finding, bool holds);
-  void draw_scan();
+  void draw_scan(const Scene& scene);
   void write_result_heading(const std::string& heading);
+  void write_exclusion(std::size_t row, const std::vector<std::string>& reasons);
   void write_result(std::size_t row, const std::string& result, Color color);
 
   Canvas& canvas_;

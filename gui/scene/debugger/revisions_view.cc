@@ -76,7 +76,7 @@ RecordLook look_of(const KeyRecord& record, RecordRole role) {
     case KeyRecord::State::Stored: break;
   }
   if (role == RecordRole::Taken) return {kTouchedTint, Color::Accent, Color::Accent};
-  if (role == RecordRole::Ignored) return {Color::Card, Color::Faint, Color::Frame};
+  if (role == RecordRole::Ignored) return {Color::Card, Color::Line, Color::Frame};
   return record.tombstone ? RecordLook{Color::Faint, Color::Wire, Color::Muted} : RecordLook();
 }
 
@@ -360,7 +360,7 @@ class RevisionPainter {
     draw_batch_cursor();
     draw_header();
     for (std::size_t i = 0; i < labels.size(); ++i) draw_row(i, labels[i], marks);
-    marks.draw_on_top();
+    marks.draw_on_top(scene_);
     if (shows_compaction_notes()) draw_compaction_notes(canvas_, window_, grid_);
     if (has_bar_)
       draw_compaction_bar(canvas_, window_, grid_, canvas_.line_at(rows_bottom(), bar_height()));
@@ -560,6 +560,10 @@ class RevisionPainter {
     RecordRole role = marks.role_of(row, record);
     if (record.revision == subject_revision() && read_revision() == 0 && !is_scanning(window_))
       role = RecordRole::Taken;
+    // A read returns no tombstone.
+    if (role == RecordRole::Taken && record.tombstone && read_revision() != 0 &&
+        !is_scanning(window_))
+      role = RecordRole::Plain;
     const RecordLook look = look_of(record, role);
     Rect at = record_box(canvas_, grid_, index, x_of(record.revision));
     at.set_width(record_width(row, record, at.width()));

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "gui/scene/base/key_labels.h"
+#include "gui/scene/changes/change_marks.h"
 #include "gui/scene/changes/tree_marks.h"
 
 namespace orrery::scene {
@@ -28,6 +29,14 @@ std::optional<RotationInset> RotationInset::of(const RangeTree& before, const Ra
       nodes_after_moves(before, after, moves, static_cast<std::size_t>(first - moves.begin()));
   out.fault_ = *first->fault;
   out.choose_places();
+  for (const TreeMove& move : moves) {
+    if (!move.edit.removed.empty()) out.removed_ = move.edit.removed.front();
+  }
+  if (!out.removed_) return out;
+  const std::vector<TreeNode> old = flatten(before);
+  const TreeNode& gone = old[position_of_range(old, *out.removed_)];
+  out.was_below_top_ = gone.end - gone.first == 1 && gone.place.parent &&
+                       old[*gone.place.parent].entry->range == out.fault_.top;
   return out;
 }
 
@@ -38,11 +47,11 @@ void RotationInset::choose_places() {
   for (const std::size_t side : {0U, 1U}) {
     const std::optional<std::size_t> child = nodes_[top].children.at(side);
     const bool is_short = !fault_.red_child && fault_.is_left_short == (side == 0);
-    if (!child && !is_short) continue;
+    if (!child && !is_short && !fault_.red_child) continue;
     const std::size_t place = places_.size();
     const double x = side == 0 ? -kInsetShift : kInsetShift;
     places_.push_back({child, 0, x, 1, is_short});
-    if (is_short) continue;
+    if (is_short || !child) continue;
     for (const std::size_t below : {0U, 1U}) {
       const std::optional<std::size_t> node = nodes_[*child].children.at(below);
       if (!node || (fault_.red_child && nodes_[*node].entry->range != *fault_.red_child)) continue;
@@ -58,6 +67,30 @@ std::vector<Interval> RotationInset::ranges() const {
     if (place.node) out.push_back(nodes_[*place.node].entry->range);
   }
   return out;
+}
+
+std::optional<bool> RotationInset::is_red(const Interval& range) const {
+  for (const Place& place : places_) {
+    if (place.node && nodes_[*place.node].entry->range == range)
+      return nodes_[*place.node].place.red;
+  }
+  return std::nullopt;
+}
+
+// The missing uncle, or the side that has lost its node.
+void RotationInset::draw_gap(Canvas& canvas, const Rect& at, BytesView prefix) const {
+  const Color color = fault_.red_child ? Color::Muted : Color::Bad;
+  canvas.outline(at, Color::None, color, 1, true);
+  if (!was_below_top_) {
+    canvas.write(at, fault_.red_child ? "no uncle" : "empty", color, Face::Small, Align::Centre);
+    return;
+  }
+  const Rect upper(at.left(), at.top() + canvas.px(2), at.width(), canvas.px(14));
+  const LabelSpace space{canvas.measurer(), Face::MonoStrong, at.width() - canvas.px(10)};
+  canvas.write(upper, elide_middle(range_label(*removed_, prefix), space), Color::Muted,
+               Face::MonoStrong, Align::Centre);
+  strike_last_text(canvas);
+  canvas.write(upper.translated(0, upper.height()), "removed", color, Face::Small, Align::Centre);
 }
 
 double RotationInset::box_width(const Canvas& canvas) const {
@@ -100,6 +133,11 @@ void RotationInset::draw(Canvas& canvas, const Rect& area, BytesView prefix) con
   };
   Picture& picture = canvas.picture();
   picture.begin({.name = "before the rotation", .quiet = true});
+  // The same ground lies behind these nodes in the whole tree.
+  Rect ground;
+  for (const Place& place : places_) ground = ground.united(box_of(place));
+  const double pad = canvas.px(4);
+  if (!is_whole_tree()) picture.round(ground.adjusted(-pad, -pad, pad, pad), Color::Faint);
   for (const Place& place : places_) {
     if (!place.parent) continue;
     const Rect above = box_of(places_[*place.parent]);
@@ -110,8 +148,7 @@ void RotationInset::draw(Canvas& canvas, const Rect& area, BytesView prefix) con
   const LabelSpace space{canvas.measurer(), Face::MonoStrong, wide - canvas.px(10)};
   for (const Place& place : places_) {
     if (!place.node) {
-      canvas.outline(box_of(place), Color::None, Color::Bad, 1, true);
-      canvas.write(box_of(place), "empty", Color::Bad, Face::Small, Align::Centre);
+      draw_gap(canvas, box_of(place), prefix);
       continue;
     }
     const TreeNode& node = nodes_[*place.node];
@@ -127,9 +164,11 @@ void RotationInset::draw(Canvas& canvas, const Rect& area, BytesView prefix) con
   }
   canvas.arrow({area.right() - canvas.px(16), top + canvas.px(kTallTreeBox / 2)},
                {area.right() + canvas.px(2), top + canvas.px(kTallTreeBox / 2)});
-  picture.item({.area = area,
-                .name = text("Before the rotation, below {}: {}", range_label(fault_.top),
-                             joined(reason(), " "))});
+  picture.item(
+      {.area = area,
+       .name = text("Before the rotation, below {}: {}{}", range_label(fault_.top),
+                    joined(reason(), " "),
+                    removed_ ? ". Removed from the tree: " + range_label(*removed_) : "")});
 }
 
 }  // namespace orrery::scene

@@ -20,6 +20,9 @@ class RotationInset {
   // `prefix` is what the labels leave out.
   void draw(Canvas& canvas, const Rect& area, BytesView prefix) const;
   std::vector<Interval> ranges() const;
+  bool is_whole_tree() const { return ranges().size() == nodes_.size(); }
+  // Nothing if the node is not drawn.
+  std::optional<bool> is_red(const Interval& range) const;
 
  private:
   struct Place {
@@ -31,12 +34,15 @@ class RotationInset {
   };
 
   void choose_places();
+  void draw_gap(Canvas& canvas, const Rect& at, BytesView prefix) const;
   double box_width(const Canvas& canvas) const;
   std::pair<double, double> reach() const;
   std::vector<std::string> reason() const;
 
   std::vector<TreeNode> nodes_;
   TreeFault fault_;
+  std::optional<Interval> removed_;
+  bool was_below_top_ = false;  // the removed range, as a leaf
   std::vector<Place> places_;
 };
 

@@ -18,6 +18,7 @@ constexpr double kBufferArrow = 18;
 constexpr double kBufferLabel = 14;
 constexpr std::size_t kShownSlots = 8;  // of one buffer
 constexpr std::size_t kNamedSharers = 3;
+constexpr const char* kClientReads = "reads";
 
 struct BufferedResponse {
   std::int64_t revision = 0;  // of its last event; 0 if it has none
@@ -95,6 +96,18 @@ class StreamReader {
     return out;
   }
 
+  // What the client does. A paused watch holds up the others on its stream.
+  std::string client_state() const {
+    if (one_.owner.paused) return "does not read";
+    std::string out = kClientReads;
+    for_each_watch([&](const client::Client& client, const client::Watch& watch) {
+      if (!watch.paused || watch.state != client::Watch::State::Open) return;
+      const std::string& name = narration::watch_name(client, watch);
+      out = "has paused " + (name.empty() ? "another" : name);
+    });
+    return out;
+  }
+
  private:
   void add(StreamBuffer& buffer, const rpc::WatchResponse& response) const {
     buffer.add(response.events, response.watch_id == who_.id);
@@ -162,6 +175,7 @@ class BufferPainter {
         one_(one),
         reader_(scene, one),
         buffers_(reader_.buffers()),
+        client_state_(reader_.client_state()),
         is_tall_(area.height() >= px(kTallBuffers) - 1e-6),
         box_(area.left(), area.top() + px(is_tall_ ? 20 : 3), 0, px(is_tall_ ? 32 : 26)) {}
 
@@ -169,7 +183,9 @@ class BufferPainter {
     if (buffers_.empty()) return;
     canvas_.picture().begin({.name = "buffers", .quiet = true});
     if (is_tall_) write_title();
-    const double client = canvas_.text_width("does not read", Face::Small) + px(kBufferArrow + 2);
+    const double client = std::max(canvas_.text_width("does not read", Face::Small),
+                                   canvas_.text_width(client_state_, Face::Small)) +
+                          px(kBufferArrow + 2);
     const bool has_client = share_slots(area_.width() - client);
     while (!has_client && !share_slots(area_.width()) && buffers_.size() > 1) buffers_.pop_back();
     double x =
@@ -200,6 +216,8 @@ class BufferPainter {
   }
   std::vector<std::string> labels_of(const StreamBuffer& buffer) const {
     const std::string name = buffer.is_held ? "waits" : buffer.name;
+    if (is_tall_ && name == "window")
+      return {"sent, unread", buffer.is_full ? "window full" : name};
     if (is_tall_) return {name, buffer.amount.empty() && buffer.is_full ? "full" : buffer.amount};
     return {buffer.is_full ? name + ", full" : name};
   }
@@ -233,12 +251,13 @@ class BufferPainter {
     const std::string own = text("{}'s stream", one_.name);
     const std::string shared =
         others.empty() ? "" : ", shared with " + narration::format_list(others);
+    const std::string title = own + shared + (others.empty() ? "" : " (pale)");
     const Rect line(area_.left(), area_.top() + px(2), area_.width(), px(kBufferLabel + 1));
-    canvas_.write(
-        line,
-        canvas_.fitting({own + shared + (others.empty() ? "" : " (gray)"), own + shared, own},
-                        line.width(), Face::Small),
-        Color::Muted, Face::Small);
+    canvas_.write(line,
+                  canvas_.fitting(
+                      {title + "; the oldest leaves first, at the right", title, own + shared, own},
+                      line.width(), Face::Small),
+                  Color::Muted, Face::Small);
     canvas_.picture().item({.area = line, .name = own + shared});
   }
 
@@ -256,12 +275,12 @@ class BufferPainter {
   }
 
   void draw_slot(const Rect& at, const BufferedResponse& response, bool is_held) {
-    const Color own = is_held ? Color::Bad : Color::Accent;
-    const Color fill = response.is_own ? kTouchedTint : Color::Faint;
-    canvas_.outline(at, is_held ? Color::Card : fill, response.is_own ? own : Color::Frame, px(1.2),
-                    is_held);
-    canvas_.write(at, slot_label(response), response.is_own ? own : Color::Muted, Face::DenseStrong,
-                  Align::Centre);
+    // As on the tracks, what is in a buffer is blue.
+    const Color pen = is_held ? Color::Bad : Color::Accent;
+    const Color fill = response.is_own ? Color::Accent : kTouchedTint;
+    canvas_.outline(at, is_held ? Color::Card : fill, pen, px(1.2), is_held);
+    canvas_.write(at, slot_label(response), response.is_own && !is_held ? Color::OnAccent : pen,
+                  Face::DenseStrong, Align::Centre);
   }
 
   void draw_buffer(const StreamBuffer& buffer, double x) {
@@ -299,7 +318,8 @@ class BufferPainter {
   // A cross where nothing passes.
   void draw_passage(double x, const StreamBuffer& from) {
     const bool is_last = &from == &buffers_.back();
-    const bool is_blocked = is_last ? one_.owner.paused : from.is_held && (&from + 1)->is_full;
+    const bool is_stalled = one_.owner.paused || (from.is_full && client_state_ != kClientReads);
+    const bool is_blocked = is_last ? is_stalled : from.is_held && (&from + 1)->is_full;
     const Point centre(x + px(kBufferArrow / 2), box_.centre().y());
     canvas_.picture().icon(is_blocked ? Icon::Cross : Icon::Forward, centre, px(10),
                            is_blocked ? Color::Bad : Color::Muted, px(1.4));
@@ -311,9 +331,8 @@ class BufferPainter {
     canvas_.picture().begin({.name = "buffers' client", .quiet = true});
     canvas_.write(upper, one_.owner.client == 0 ? "client" : text("c{}", one_.owner.client),
                   Color::Text, Face::SmallStrong);
-    canvas_.write(upper.translated(0, upper.height()),
-                  one_.owner.paused ? "does not read" : "reads",
-                  one_.owner.paused ? Color::Bad : Color::Muted, Face::Small);
+    canvas_.write(upper.translated(0, upper.height()), client_state_,
+                  client_state_ == kClientReads ? Color::Muted : Color::Bad, Face::Small);
   }
 
   Canvas& canvas_;
@@ -321,6 +340,7 @@ class BufferPainter {
   const ShownWatcher& one_;
   StreamReader reader_;
   std::vector<StreamBuffer> buffers_;
+  std::string client_state_;
   bool is_tall_;
   Rect box_;  // the top and the height of the buffers' boxes
 };

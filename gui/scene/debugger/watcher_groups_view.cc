@@ -375,8 +375,9 @@ class WatcherPainter {
 
   void draw_groups() {
     double bottom = top_ + px(kGhostLine) * static_cast<double>(ghosts_.size()) +
-                    (has_bands_ ? px(kSectionHeader) : 0) * static_cast<double>(section_count()) +
-                    gap_ * static_cast<double>(section_count() - 1);
+                    (has_bands_ ? px(kSectionHeader) : 0) * static_cast<double>(section_count());
+    for (std::size_t section = 0; section + 1 < section_count(); ++section)
+      bottom += gap_below(section);
     for (const ShownWatcher& one : shown_) bottom += height_of(one);
     const RevisionAxis axis(
         canvas_, Rect(Point(axis_left_, px(2)), Point(status_left_ - px(12), bottom - 1)),
@@ -389,7 +390,7 @@ class WatcherPainter {
         if (one.section == section) y = draw_row(one, axis, y);
       }
       if (ghosts_.contains(section)) y = draw_ghost(*ghosts_.at(section), y);
-      y += gap_;
+      y += gap_below(section);
     }
     draw_buffers(bottom);
     if (moved_from_.is_null() || moved_to_.is_null()) return;
@@ -405,6 +406,18 @@ class WatcherPainter {
             .view_action = is_open(section) ? "only" : text("only {}", look.name)};
   }
 
+  // A bare number would read as a revision.
+  std::string section_title(std::size_t section) const {
+    const std::size_t total = list_.totals[section];
+    return text("{}: {}", kSectionLooks[section].name,
+                total == 0 ? "none" : counted(total, "watcher"));
+  }
+
+  // An empty group is no more than its header.
+  double gap_below(std::size_t section) const {
+    return rows_[section] > 0 || ghosts_.contains(section) ? gap_ : 0;
+  }
+
   double draw_section_header(std::size_t section, double y) {
     const SectionLook& look = kSectionLooks[section];
     const Rect band(px(5), y + 1, canvas_.width() - px(10), px(kSectionHeader) - 2);
@@ -413,7 +426,7 @@ class WatcherPainter {
     const Item item = section_item(section, band);
     canvas_.picture().item(item);
     Rect line = from_x(band, px(kWatcherIndent)).adjusted(0, 0, -px(7), 0);
-    const std::string title = text("{} {}", look.name, with_commas(list_.totals[section]));
+    const std::string title = section_title(section);
     line = from_x(
         line, canvas_.write(line, title, list_.totals[section] == 0 ? Color::Muted : Color::Text,
                             Face::DenseStrong) +
@@ -442,9 +455,10 @@ class WatcherPainter {
       canvas_.picture().begin({.name = look.name, .quiet = true});
       canvas_.picture().round(band, is_open(section) ? kTouchedTint : Color::Page);
       const std::size_t total = list_.totals[section];
-      const std::string label = canvas_.fitting(
-          {text("{} {}", look.name, total), text("{:.3}. {}", look.name, total), ""},
-          band.width() - px(8), Face::SmallStrong);
+      const std::string label =
+          canvas_.fitting({section_title(section), text("{}: {}", look.name, total),
+                           text("{:.3}. {}", look.name, total), ""},
+                          band.width() - px(8), Face::SmallStrong);
       canvas_.write(band.adjusted(px(6), 0, 0, 0), label, Color::Text, Face::SmallStrong);
       canvas_.picture().item(section_item(section, band));
     }
@@ -500,7 +514,15 @@ class WatcherPainter {
     canvas_.picture().begin({.name = "watcher " + id});
     canvas_.outline(area, Color::None, is_now(one) ? Color::Accent : Color::None, 1, false);
     canvas_.write(cell(px(kWatcherIndent), range_left_ - px(2)), one.name, ink, Face::DenseStrong);
-    canvas_.write(cell(range_left_, axis_left_ - px(7)), one.range, ink, Face::MonoDense);
+    // On a ground of its own, the key does not read as one phrase with the name.
+    const Rect range = cell(range_left_, axis_left_ - px(7));
+    const double ground = std::min(high - px(4), px(16));
+    canvas_.picture().round(
+        Rect(range.left() - px(3), range.centre().y() - ground / 2,
+             std::min(range.width(), canvas_.text_width(one.range, Face::MonoDense)) + px(6),
+             ground),
+        Color::Faint);
+    canvas_.write(range, one.range, ink, Face::MonoDense);
     write_status(one, cell(std::min(status_left_, axis.now() + px(16)), area.right() - px(4)));
     draw_watcher_track(canvas_, axis, cell(area.left(), area.right()), one, compacted(), legend_);
     canvas_.picture().item(

@@ -63,7 +63,9 @@ StatusWords backlog_of(const Scene& scene, const ShownWatcher& one) {
   if (one.section == 0) return {one.owner.paused ? "reader paused" : "", ""};
   const std::int64_t next = one.line.watcher->min_revision;
   const std::int64_t compacted = scene.running(scene.member)->store.compact_revision();
-  return next < compacted ? against_history(next, compacted) : StatusWords{text("minRev {}", next)};
+  if (next < compacted) return against_history(next, compacted);
+  const std::string plain = text("minRev {}", next);
+  return one.section == 2 ? StatusWords{plain + ", past what is kept", plain} : StatusWords{plain};
 }
 
 StatusWords advance_of(const Scene& scene, const ShownWatcher& one) {
@@ -161,9 +163,12 @@ std::vector<std::string> watcher_outcome(const Scene& scene, const ShownWatcher&
   if (last == nullptr || last->watcher != one.line.watcher_key) return {};
   if (last->is_rule_off) return {"yet it goes on: a safety rule is off", "a rule is off"};
   if (last->as<CatchUpScan>() != nullptr) return {};
-  if (last->as<ChannelRoom>() != nullptr)
-    return last->held ? StatusWords{"its channel had room"}
-                      : StatusWords{"so it is tried again later", "retried later"};
+  if (last->as<ChannelRoom>() != nullptr) {
+    if (last->held) return {"its channel had room"};
+    // A victim's status is its minRev, which is not the cause.
+    if (one.section == 2) return {"channel full, so retried later", "channel full"};
+    return {"so it is tried again later", "retried later"};
+  }
   if (const auto* need = last->as<HistoryNeed>()) {
     if (last->held) return {"so it can catch up"};
     return {need->is_canceled ? "so it is canceled" : "so it cannot catch up"};

@@ -39,10 +39,10 @@ void draw_event_dot(Canvas& canvas, const Rect& at, EventProgress progress) {
                         .dashed = look.is_dashed});
 }
 
-void draw_bookmark(Canvas& canvas, Point tip, Color color) {
+void draw_bookmark(Canvas& canvas, Point tip) {
   canvas.picture().add({.kind = Shape::Kind::Icon,
                         .at = Rect::around(tip, canvas.px(7)),
-                        .pen = color,
+                        .pen = Color::Text,
                         .icon = Icon::Arrow});
 }
 
@@ -60,13 +60,15 @@ class TrackPainter {
   void draw(std::int64_t compacted, TrackLegend& legend) {
     canvas_.picture().line({known_.read > 0 ? axis_.left() : axis_.x_of(known_.began), y_},
                            {axis_.now(), y_}, Color::Line, px(1.4));
+    boundary_ = compacted > 0 ? axis_.x_of(compacted) : 0;
     draw_knowledge();
     // A synced watcher's minRev only tells when it last had an event.
     if (one_.section != 0 && one_.line.relevance != WatcherRelevance::Removed) {
       const std::int64_t next = one_.line.watcher->min_revision;
       const bool is_lost = next < compacted;
       draw_band(axis_.x_of(next), axis_.now(), is_lost ? Color::RemovedTint : Color::SelectedTint);
-      draw_bookmark(canvas_, {axis_.x_of(next) + px(1), y_}, is_lost ? Color::Bad : Color::Accent);
+      // It stops short of the post at which the watcher began.
+      draw_bookmark(canvas_, {axis_.x_of(next) + px(next == known_.began ? -6 : 1), y_});
       legend.has_bookmark = true;
     }
     const double radius = std::clamp(std::min(high_, axis_.step()) * 0.27, px(4.5), px(6.5));
@@ -93,7 +95,7 @@ class TrackPainter {
                            .alpha = 0.85});
   }
 
-  // The lines of the axis pass behind the words.
+  // The line of a compaction passes behind the words.
   void write_label(const Rect& line, std::vector<std::string> labels, Color color, Align align) {
     labels.emplace_back();
     const Face face = color == Color::Bad ? Face::SmallStrong : Face::Small;
@@ -102,7 +104,9 @@ class TrackPainter {
     const double wide = canvas_.text_width(label, face) + 2;
     const Rect at(line.left() + (line.width() - wide) * static_cast<int>(align) / 2, line.top(),
                   wide, line.height());
-    canvas_.picture().box(at.adjusted(-px(2), 0, px(2), 0), Color::Card);
+    const Rect ground = at.adjusted(-px(2), 0, px(2), 0);
+    if (ground.left() < boundary_ && boundary_ < ground.right())
+      canvas_.picture().box(ground, Color::Card);
     canvas_.write(at, label, color, face, Align::Centre);
   }
 
@@ -135,8 +139,11 @@ class TrackPainter {
                           one_.line.watcher->start_revision > 0;
     const std::string start = text("{} {}", is_ahead ? "starts at" : "began at", known_.began);
     // The status stands to the right of the axis.
-    const bool is_left = known_.read > 0 ? !is_read_first : began > axis_.now() - px(110);
-    draw_post(began, {text("{} {}", one_.name, start), start}, is_left);
+    const double end = boundary_ > began ? boundary_ : axis_.now();
+    const bool is_left = known_.read > 0 ? !is_read_first : began > end - px(110);
+    // Beside a client's get, it matters that the watch is that client's too.
+    const std::string who = known_.read > 0 ? text("c{}'s watch", known_.client) : one_.name;
+    draw_post(began, {text("{} {}", who, start), start}, is_left);
     if (known_.missed.empty() || !has_labels()) return;
     const double middle =
         (axis_.x_of(known_.missed.front()) + axis_.x_of(known_.missed.back() + 1)) / 2;
@@ -151,6 +158,7 @@ class TrackPainter {
   const WatchKnowledge& known_;
   double y_;
   double high_;
+  double boundary_ = 0;  // where the history begins; 0 if nothing is compacted
 };
 
 }  // namespace
@@ -162,8 +170,8 @@ void draw_watcher_track(Canvas& canvas, const RevisionAxis& axis, const Rect& ro
 
 void draw_track_legend(Canvas& canvas, Rect line, const TrackLegend& legend) {
   if (legend.has_bookmark) {
-    canvas.legend_item(line, "minRev",
-                       [&](const Rect& at) { draw_bookmark(canvas, at.centre(), Color::Accent); });
+    canvas.legend_item(line, line.width() > canvas.px(380) ? "minRev: needed next" : "minRev",
+                       [&](const Rect& at) { draw_bookmark(canvas, at.centre()); });
   }
   // The rarest first, since the line may not hold them all.
   for (auto one = legend.events.rbegin(); one != legend.events.rend(); ++one) {

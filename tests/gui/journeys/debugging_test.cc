@@ -95,7 +95,7 @@ TEST_F(FourViewsJourney, AVictimAPartitionACrashInACompactionAndBack) {
   user_.choose(u"victim"_s);
   wait();
   EXPECT_THAT(headline(), HasSubstr("to victims"));
-  EXPECT_THAT(words("watchers"), ContainsRegex("victims 1 .* w1 pods"));
+  EXPECT_THAT(words("watchers"), ContainsRegex("victims: 1 watcher .* w1 pods"));
   expect_members_named();
 
   press("Partition");

@@ -197,8 +197,9 @@ TEST_F(DrawnChanges, ARotationIsNamedAndItsNodesAreMarked) {
   EXPECT_TRUE(names(tree,
                     "Adding [s, u) rotates the tree left at [m, r). A red node may not have "
                     "a red child. The max at [m, r) falls from z to r."));
-  for (const char* label : {"|max z \u2192 r|", "|Before|After a left rotation at [m, r)|",
-                            "|red below red,|and no red uncle|", "|red \u2192 black|"})
+  for (const char* label :
+       {"|max z \u2192 r|", "|With [s, u) added|After a left rotation at [m, r)|",
+        "|red below red,|and no red uncle|", "|red \u2192 black|"})
     EXPECT_TRUE(shows(tree, label));
   EXPECT_TRUE(names(tree, "; was below [m, r); was red"));
   EXPECT_NE(shapes_of(before, "node [q, z)").at(0).at, shapes_of(tree, "node [q, z)").at(0).at);
@@ -212,12 +213,14 @@ TEST_F(DrawnChanges, ARemovalShowsTheSideThatWasShort) {
       "n1");
   run_.run("cancel first\nsettle");
   EXPECT_TRUE(shows(draw("interval-tree"), "|the left side is|one black node short|"));
+  EXPECT_TRUE(shows(draw("interval-tree"), "|With a* removed|"));
+  EXPECT_TRUE(shapes_of(draw("interval-tree"), "node a*").empty()) << "it is in the inset";
 }
 
 TEST_F(DrawnChanges, AWriteBetweenAGetAndAWatchIsNeverSeen) {
   run_.run("put j/0 a\nas c2: get j/ --prefix\nput j/1 b\nput other c\nas c2: put j/2 own\nsettle");
   run_.run("as c2: watch j/ --prefix --name late --via n1");
-  for (const char* label : {"|c2's get read up to 2|", "|late began at 6|", "|never seen|",
+  for (const char* label : {"|c2's get read up to 2|", "|c2's watch began at 6|", "|never seen|",
                             "c2 never sees revision 3, "})
     EXPECT_TRUE(shows(draw("watchers"), label));
   run_.run("as c2: watch j/ --prefix --rev=3 --via n1\nrun 200ms");

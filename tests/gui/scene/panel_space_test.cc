@@ -119,7 +119,7 @@ TEST(PanelSpace, AFigureOnAPhoneKeepsItsColumnsAndValues) {
   const Size phone(350, 320);
   for (const char* label : {"|2|3|4|5|6|", "|\"red\"|", "green", "blue", "gray"})
     EXPECT_TRUE(shows(run.draw("revisions", phone), label));
-  for (const char* label : {"|synced 1|", "|hello|", "|3|4|5|6|", "|received|"})
+  for (const char* label : {"|synced: 1 watcher|", "|hello|", "|3|4|5|6|", "|received|"})
     EXPECT_TRUE(shows(run.draw("watchers", phone), label));
   for (const char* label : {"|applied|", "|auth rev|", "|consistent index|"})
     EXPECT_TRUE(shows(run.draw("metrics", phone), label));

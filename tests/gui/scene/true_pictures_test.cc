@@ -88,7 +88,7 @@ TEST(TruePictures, WatcherGroupsNamesEachGroupForAnyNumberOfWatchersAndBesideWhy
   for (const char* lines : {"put a 1", "watch a", "repeat 40 watch k% &\nsettle"}) {
     run.run(lines);
     for (const Size size : {Size(550, 230), Size(376, 230)}) {
-      for (const char* group : {"|synced ", "|unsynced 0|", "|victims 0|"})
+      for (const char* group : {"|synced: ", "|unsynced: none|", "|victims: none|"})
         EXPECT_TRUE(shows(run.draw("watchers", size), group)) << lines;
     }
   }

@@ -206,13 +206,17 @@ class NumberReader {
         for (const raft::ReadState& answer : *answers)
           states["index #"].push_back(plain_number(answer.index.value()));
       }
+      if (raft.role() == raft::RoleName::Candidate) {
+        states["entry: term #"].push_back(plain_number(raft.log().last_entry().term.value()));
+        states["index #"].push_back(plain_number(raft.log().last_index().value()));
+      }
       if (!raft.is_leader()) continue;
       const auto voters = plain_number(raft.cluster().voters.incoming.size());
       states["starts at #"].push_back(plain_number(raft.log().first_index().value()));
       states["of #"].push_back(voters);
       states["majority is #"] = states["need #"] = {voters / 2 + 1};
-      for (const auto& [id, progress] : *raft.progress())
-        states["through entry #"].push_back(plain_number(progress.pending_snapshot.value()));
+      for (const auto& [id, transfer] : one->snap_send.transfers)
+        states["through entry #"].push_back(plain_number(transfer.index.value()));
       for (const raft::PendingRead& read : raft.state().leader().reads.queue()) {
         states["index #"].push_back(plain_number(read.index.value()));
         for (const char* phrase : {"# of", "# confirm"})
@@ -356,7 +360,8 @@ class NumberReader {
 
   void read_watchers() {
     for (const char* group : {"unsynced", "synced", "victims"})
-      names(text("{} #", group), [&] { return watchers_in(group); });
+      names(text("{}: #", group), [&] { return watchers_in(group); });
+    if (shape_->text == part_ + ": none") expect(watchers_in(part_) == 0, "the group has watchers");
     if (part_ == "canceled") return clear();  // it counts those that the command removed, too
     if (const auto more = take("# more")) {
       const auto rows = std::ranges::count_if(picture_.items, [&](const scene::Item& one) {

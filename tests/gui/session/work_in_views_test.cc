@@ -105,11 +105,21 @@ TEST_F(WorkInViews, ASlowReaderFillsItsBuffersAndThenMissesACompaction) {
   EXPECT_TRUE(scene::shows(picture("watchers"), "|so it is canceled|"));
 }
 
+// Raft asks for its last snapshot, which ends at 18.
+TEST(SnapshotInViews, ItReachesAsFarAsTheLeaderHasApplied) {
+  HeadlessController on;
+  on.type("cluster 3 --seed 11 --snapshot-count=8 --snapshot-catchup-entries=3|campaign n2|settle");
+  on.type("put town oslo|settle|crash n1|repeat 17 put stock/% in --via n2|settle|restart n1");
+  const auto is_sent = [&] { return !on.world().member(2).running().snap_send.transfers.empty(); };
+  for (int i = 0; i < 400 && !is_sent(); ++i) on.execute("step phase 1");
+  EXPECT_TRUE(scene::shows(draw_panel(on, "raft-logs", {830, 480}), "|snapshot through entry 22|"));
+}
+
 TEST_F(WorkInViews, ACompactionSaysWhyItKeepsOrDropsEachRecord) {
   on_.type("put a 1|put b 1|put a 2|del b|put c 1|compact 6 --via n1 &");
   step_to(Size::InRevisions, "still needs 2 of the 5 records up to revision 6");
-  for (const char* words : {"dropped: replaced at 4", "dropped: deleted at 5",
-                            "dropped: deleted before 6", "kept: still the value at 6"})
+  for (const char* words : {"to drop: replaced at 4", "to drop: deleted at 5",
+                            "to drop: deleted before 6", "kept: still the value at 6"})
     EXPECT_TRUE(scene::names(picture("revisions"), words));
   EXPECT_FALSE(scene::shows(picture("revisions"), ", kept|")) << "the note says so already";
 }

@@ -51,15 +51,16 @@ std::string lines_painted(std::string_view lines, std::string_view code, std::st
 
 // A line that only looks like a JSON object is a user's value. So is one that nests too deeply to be written again.
 std::optional<nlohmann::ordered_json> printed_object(const std::string& line) {
-  constexpr int kDeepest = 200;
+  constexpr int kDeepestObject = 200;
   if (!line.starts_with('{')) return std::nullopt;
   int deepest = 0;
   const auto measure = [&](int depth, auto /*event*/, auto& /*value*/) {
     deepest = std::max(deepest, depth);
-    return deepest <= kDeepest;
+    return deepest <= kDeepestObject;
   };
   auto out = nlohmann::ordered_json::parse(line, measure, false);
-  return out.is_object() && deepest <= kDeepest ? std::optional(std::move(out)) : std::nullopt;
+  return out.is_object() && deepest <= kDeepestObject ? std::optional(std::move(out))
+                                                      : std::nullopt;
 }
 
 // The hanging indent: the description's column in a help line, or else a little after the first word.

@@ -48,9 +48,9 @@ Result<explain::WhyTopic> topic_of_find(const Find& find, const UserReport& repo
 // The search has tested the faults against its control already, so Why? needs no replays of its own.
 void add_facts(const explain::WhyTopic& topic, const sim::Timeline& timeline, FindAccount& out,
                const ProgressCallback& progress) {
-  const auto question = explain::ask_why(timeline, topic, progress);
+  auto question = explain::ask_why(timeline, topic, progress);
   if (!question) return;
-  explain::UntestedAnswer answer = explain::untested_answer(timeline, *question);
+  explain::UntestedAnswer& answer = question->found;
   out.why = std::move(answer.sentence);
   for (explain::WhyLink& link : answer.links)
     out.facts.push_back({std::string(link.fact.id.kind), link.time, std::move(link.sentence)});

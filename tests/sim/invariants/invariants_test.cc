@@ -108,8 +108,6 @@ TEST(CorruptedState, CorruptRaftStateIsDetected) {
        [](Raft& r) { unstable(r) = raft::Unstable(Index(9)); }},
       {"an entry stands at its index", [](Raft& r) { stored(r).edit(1).index = Index(7); }},
       {"terms in the log never fall", [](Raft& r) { stored(r).edit(0).term = Term(2); }},
-      {"no entry is of a later term than the member's",
-       [](Raft& r) { state_of(r).term = Term(0); }},
       {"a candidate has voted for itself",
        [](Raft& r) {
          raft::become_candidate(state_of(r), raft::Io{});
@@ -128,6 +126,8 @@ TEST(CorruptedState, CorruptFollowerProgressIsDetected) {
   using raft::Raft;
   const std::vector<Spoilt<Raft>> faults{
       {"a leader has voted for itself", [](Raft& r) { state_of(r).vote = NodeId(2); }},
+      {"no entry is of a later term than the member's",
+       [](Raft& r) { state_of(r).term = Term(0); }},
       {"match < next", [](Raft& r) { progress_of_2(r).next = progress_of_2(r).match; }},
       {"match is within the leader's log",
        [](Raft& r) {

@@ -59,9 +59,11 @@ void check_entries(ViolationCollector& invariants, const Raft& raft) {
                      index, last);
     last = entry.term;
   }
-  invariants.holds(last <= raft.term(), "no entry is of a later term than the member's",
-                   "the last entry has term {}, but the member's current term is {}", last,
-                   raft.term());
+  // The WAL has a batch's entries before its term, so a crash can keep them and lose it. The member had not answered yet.
+  const bool is_from_disk = log.unstable().offset() == log.unstable().end() && !raft.is_leader();
+  invariants.holds(
+      last <= raft.term() || is_from_disk, "no entry is of a later term than the member's",
+      "the last entry has term {}, but the member's current term is {}", last, raft.term());
 }
 
 void check_progress(ViolationCollector& invariants, const Raft& raft, NodeId id,

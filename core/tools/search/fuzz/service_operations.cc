@@ -29,6 +29,16 @@ std::uint32_t number_of_listed(const rpc::Member& member) {
   return server::number_of_url(member.peer_urls.front());
 }
 
+// `join` empties the disk at that address, which no operator would do to a member that is still listed.
+bool is_still_listed(const sim::World& world, std::uint32_t no) {
+  return no <= world.member_count() &&
+         std::ranges::contains(listed_members(world), world.member(no).id(), &rpc::Member::id);
+}
+
+std::ptrdiff_t listed_voters(const sim::World& world) {
+  return std::ranges::count(listed_members(world), false, &rpc::Member::is_learner);
+}
+
 }  // namespace
 
 // -- leases
@@ -194,7 +204,7 @@ void ScenarioGenerator::split_by_configuration() {
     if (are_slow && free_address() <= kLastAddress && chance(85)) {
       const std::uint32_t no = free_address();
       call(text("member add n{0} --peer-urls=$url(n{0}){1}", no, at(old) + admin()));
-      if (command(text("join n{}", no))) side += text(" n{}", no);
+      if (!is_still_listed(world(), no) && command(text("join n{}", no))) side += text(" n{}", no);
       idle(world().config().settings.members.strict_reconfig ? seconds(6) : millis(110));
       continue;
     }
@@ -231,7 +241,7 @@ void ScenarioGenerator::add_member() {
   if (no > kLastAddress) return;
   const std::string_view kind = chance(60) ? " --learner" : "";
   call(text("member add n{0} --peer-urls=$url(n{0}){1}{2}", no, kind, operator_flags()));
-  if (chance(10) || !command(text("join n{}", no))) return;
+  if (chance(10) || is_still_listed(world(), no) || !command(text("join n{}", no))) return;
   if (chance(70)) victim_ = no;
   if (chance(interrupt_percent_ / 2)) return interrupt(millis(120));
   idle(world().config().settings.members.strict_reconfig && chance(50) ? seconds(6) : millis(250));
@@ -272,8 +282,7 @@ void ScenarioGenerator::rotate_members() {
 // Removing one of two voters often ends a scenario: if it stops before both know of that, no leader can be elected.
 // from: etcd raft doc.go (Implementation notes)
 bool ScenarioGenerator::may_remove_voter() const {
-  const auto voters = std::ranges::count(listed_members(world()), false, &rpc::Member::is_learner);
-  return voters >= (is_wide() ? 2 : 3);
+  return listed_voters(world()) >= (is_wide() ? 2 : 3);
 }
 
 // An operator removes the member from the cluster, and may not wait for everyone to know before the next step.
@@ -290,7 +299,8 @@ void ScenarioGenerator::remove_member() {
     const std::uint32_t no = number_of_listed(listed[pick(listed.size())]);
     return text("member remove $id(n{}){}{}", no, at(leader()), admin());
   };
-  if (chance(35)) command(line());
+  // Without its strict check, etcd panics when the last voter is removed.
+  if (chance(35) && listed_voters(world()) > 2) command(line());
   request(line());
 }
 

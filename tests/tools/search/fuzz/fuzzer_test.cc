@@ -123,6 +123,13 @@ TEST(Fuzz, TheSearchCanBeRestrictedToOneInvariant) {
   EXPECT_EQ(first_find(options, 20).value().violation.invariant, "NobodyPanics");
 }
 
+// These seeds emptied the disk of a listed member, removed the last voter, and tore a batch between its entries and its term.
+TEST(Fuzz, ReportsNeitherAnOperatorsMistakeNorATornTerm) {
+  for (const std::uint64_t seed : {1'000'106U, 1'007'403U, 1'005'063U, 1'001'076U}) {
+    EXPECT_FALSE(search_seed(FuzzOptions(), seed)->find) << seed;
+  }
+}
+
 // Without these rules, a leader and a follower can reject each other forever.
 TEST(Fuzz, TerminatesEvenWhenADisabledSafetyRuleCausesEndlessMessages) {
   for (const char* rule : {"election_restriction", "commit_quorum"}) {

@@ -96,6 +96,12 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
     run_->setVisible(!text.isEmpty());
     toggle_->setVisible(text.isEmpty() || !is_in_scenario());
   });
+  // A refused line stays selected while the focus is elsewhere, so that typing is never appended to it.
+  connect(line_, &QLineEdit::selectionChanged, this, [this] {
+    if (!line_->hasFocus() && !line_->hasSelectedText() && !line_->isModified() &&
+        !line_->text().isEmpty())
+      line_->selectAll();
+  });
   connect(toggle_, &QAbstractButton::clicked, this, [this] { show_transcript(log_->isHidden()); });
   connect(line_, &PromptLine::entered, this, [this](const QString& line) {
     session_->input().submit(line, [panel = QPointer<ConsolePanel>(this), line] {

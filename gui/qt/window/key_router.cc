@@ -143,7 +143,7 @@ bool KeyRouter::start_command(const QKeyEvent& key) {
     return true;
   PromptLine* line = pages_->shell().console()->line();
   pages_->shell().focus_console();
-  line->end(false);
+  if (!line->hasSelectedText()) line->end(false);
   line->insert(key.text());
   return true;
 }

@@ -118,7 +118,6 @@ constexpr auto kFormerNames = std::to_array<FormerName>({
     {"begin_job", "turn_to_snapshot"},
     {"waits_for_no_space_alarm", "defer_answer_until_alarm"},
     {"record_write", "on_message_written"},
-    {"stand_for", "enter_queue"},
     {"record_reset", "on_reset_by_member"},
     // These named one function when fewer had probes.
     {"digest", "World::digest"},

@@ -134,6 +134,11 @@ Evidence evidence_of_fact(sim::Timeline timeline, const WhyAnswer& answer, const
       out.add({.kind = NamedItem::Kind::Client, .number = link.about.client});
     for (const narration::Operand& one : fact.operands) add_operand(one, after, out);
   }
+  // Its sentence names only the client and the request.
+  if (fact.id.kind == "sent") {
+    std::erase_if(out.items,
+                  [](const NamedItem& one) { return one.kind == NamedItem::Kind::Member; });
+  }
   if (link.role == LinkRole::Violation) add_value_named(fact.id.subject, out);
   if (link.role == LinkRole::FaultyLine && answer.first_difference)
     add_differing_item(*answer.first_difference, out);

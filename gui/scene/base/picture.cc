@@ -47,6 +47,7 @@ void Picture::circle(Point centre, double radius, Color fill, Color pen, double 
 }
 
 void Picture::line(Point from, Point to, Color pen, double width, bool dashed) {
+  if (from == to) return;
   add({.kind = Shape::Kind::Line,
        .at = Rect(from, to),
        .pen = pen,

@@ -159,8 +159,13 @@ void draw_cause_markers(ClusterPainter& painter) {
     const double reach = painter.layout.ring() * 0.8;
     const Point corner =
         is_client ? painter.cards.at(cause.at.no).top_right() : *centre - Point(reach, reach);
-    const Point at(std::max(radius, corner.x() - 2.1 * radius * earlier[cause.at]++),
-                   std::max(radius, corner.y()));
+    const int slot = earlier[cause.at]++;
+    Point at(std::max(radius, corner.x() - 2.1 * radius * slot), std::max(radius, corner.y()));
+    // A marker that would cover a label goes below it.
+    for (const Rect& label : painter.taken) {
+      if (!is_client && label.intersects(Rect::around(at, radius)))
+        at = Point(at.x(), label.bottom() + radius + 1);
+    }
     painter.picture().begin({.name = text("cause {}", cause.number)});
     painter.picture().circle(at, radius, cause.is_chosen ? Color::Accent : Color::Card,
                              Color::Accent, 2);

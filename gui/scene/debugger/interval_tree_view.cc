@@ -755,7 +755,12 @@ class TreePainter {
   }
 
   std::string max_label(std::size_t node, double available_width) const {
-    const std::string end = range_end_label(nodes_[node].place.largest_end, prefix_);
+    const auto directory = directory_at_max(node);
+    const std::string end = directory ? range_label(*directory, prefix_)
+                                      : range_end_label(nodes_[node].place.largest_end, prefix_);
+    if (directory &&
+        canvas_.text_width("max: end of " + end, Face::Small) < available_width - px(9))
+      return "max: end of " + end;
     return "max " +
            elide_middle(end, {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
   }

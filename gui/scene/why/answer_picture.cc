@@ -376,6 +376,7 @@ class RunPainter {
     arrows_.emplace_back(x - px(2), std::min(from, tip.y()), px(4), std::abs(tip.y() - from));
     if (is_lost) taken_.push_back(Rect::around(tip, px(5)));
     if (is_lost) return picture_.icon(Icon::Cross, tip, px(13), Color::Bad, 2);
+    taken_.push_back(Rect::around(tip - Point(0, way * px(3.5)), px(7)));
     for (const double side : {-1.0, 1.0})
       picture_.line(tip, tip + Point(side * px(4), -way * px(7)), color_of_fact(link), 1.4);
   }

@@ -400,8 +400,8 @@ class DecidingFacts(unittest.TestCase):
         self.assertRegex(said, r"n2 needed entry 5, but a snapshot left n3's log starting at \d\d")
 
     def test_the_reasons_of_an_opening_say_when_they_happened(self):
-        said = self.opening(f"{SETTLED}; cut n3->n1; put a 1")
-        self.assertIn("Meanwhile, n3's MsgApp to n1 was lost", said)
+        said = self.opening(f"{SETTLED}; partition leader; run 4s", "leader")
+        self.assertIn("Meanwhile, n3's MsgHeartbeat to n1 was lost", said)
 
     def test_the_first_revocation_of_a_lease_is_a_question_about_the_lease(self):
         scenario = f"{SETTLED}; lease grant 2; run 4s"

@@ -296,15 +296,18 @@ TEST_F(BugJourney, TheFaultyLineItsValuesTheHarmAndTheFixAreOnOneScreen) {
 TEST_F(BugJourney, ALongHeadlineMovesNoPanel) {
   go_to_faulty_line("The corruption that hid", "k2");
   const int height = shell().headline()->height();
-  const auto* sentence = shell().headline()->findChild<QLabel*>();
-  bool has_wrapped = false;
+  auto* sentence = shell().headline()->findChild<QLabel*>();
   for (std::size_t link = 1; link <= session().explainer().model().answer.links.size(); ++link) {
     (void)session().explainer().apply(text("why link {}", link));
     wait();
     EXPECT_EQ(shell().headline()->height(), height) << headline();
-    has_wrapped |= sentence->fontMetrics().horizontalAdvance(sentence->text()) > sentence->width();
   }
-  EXPECT_TRUE(has_wrapped);
+  sentence->setText(u"A sentence that goes on and on. "_s.repeated(8));
+  QResizeEvent refit(sentence->size(), sentence->size());
+  QCoreApplication::sendEvent(sentence, &refit);
+  wait();
+  ASSERT_GT(sentence->fontMetrics().horizontalAdvance(sentence->text()), sentence->width());
+  EXPECT_EQ(shell().headline()->height(), height);
 }
 
 TEST_F(Journey, SearchingForAnIssueOffersItsReplay) {

@@ -70,12 +70,15 @@ class ReadSession {
   ReadSession(unsigned seed, ReadCounts& counts) : dice_(seed), counts_(counts) {}
 
   void check() {
-    if (below(3) == 0) {
+    // The first session compares a violation before an edit can remove it.
+    const bool is_first = counts_.events == 0;
+    if (below(3) == 0 || is_first) {
       on_.type(one_of({"counterexample commit_own_term off", "counterexample persist_vote off",
                        "counterexample skip_applied_entries off"}));
     } else {
       on_.type(text("cluster {} --seed {}|settle", one_of({"1", "3", "3", "5"}), below(1000)));
     }
+    if (is_first) compare_violations(PlainReplay(on_.timeline()));
     for (int i = 0; i < 12; ++i) {
       act();
       if (below(3) == 0) ask();

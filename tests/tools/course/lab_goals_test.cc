@@ -131,8 +131,8 @@ TEST_F(LabGoals, AnAttemptIsGradedByItsOwnEdition) {
   write(lab_.folder + "/key/edition-1", "cluster 1\ntask -\nput old x\ngoal n1.exists(\"old\")\n");
   EXPECT_EQ(score(record), "1/1");
   attempt(record, {"answer 2"}, 2);
-  EXPECT_EQ(score(record), "1/1");
-  EXPECT_EQ(score(record.of_edition(2)), "2/7");
+  EXPECT_EQ(score(record), "2/7") << "the edition with more points counts";
+  EXPECT_EQ(score(record.of_edition(1)), "1/1");
   const PartRecords parts{{0, record.part(0)}};
   for (const std::string& stored :
        {to_script("keys", "", parts), to_json({.student = "", .labs = {{"keys", parts}}})}) {

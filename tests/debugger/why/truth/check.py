@@ -124,7 +124,8 @@ def main() -> int:
     tally.failures += [f"the check of {kind} notices no wrong operand" for kind in blind]
     checked = sum(count for kind, count in tally.facts.items() if kind in CHECKS or kind in WAITS)
     print(*tally.failures, sep="\n")
-    print(f"{tally.answers} answers, {tally.violations} of them about violations, with {tally.facts.total()} facts of {len(tally.facts)} kinds")
+    facts = f"{tally.facts.total()} facts of {len(tally.facts)} kinds"
+    print(f"{tally.answers} answers, {tally.violations} of them about violations, with {facts}")
     print(f"{checked} facts had their operands checked, and the others only their time; {len(tally.failures)} failures")
     return 1 if tally.failures or not checked else 0
 

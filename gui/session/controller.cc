@@ -230,9 +230,10 @@ void Controller::serve_demand(const script::Command& command, script::Outcome& o
 
 // Acting in the past keeps the old future on its branch, and the user needs to know how to get back to it.
 void Controller::announce_branch() {
-  if (presenter_->is_presenting())
+  if (presenter_->is_presenting()) {
     return transcript_.note(
         text("This runs on the branch {}. Page Up returns to the slide.", branch().name));
+  }
   transcript_.say(LineKind::Note,
                   text("You acted at an earlier step, which started the branch {}. Ctrl+Z "
                        "returns to the old one.",

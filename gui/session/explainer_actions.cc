@@ -84,10 +84,11 @@ std::string Explainer::apply(std::string_view action) {
   // It may be a text of the model, which the action replaces.
   const std::string copy(action);
   action = copy;
-  const std::vector<std::string_view> fields = split_fields(action);
+  std::vector<std::string_view> fields = split_fields(action);
   if (fields.size() < 2 || fields[0] != kWhyPanel || host_.is_busy()) return {};
+  fields.resize(3);
   const std::string_view verb = fields[1];
-  const std::string_view argument = fields.size() > 2 ? fields[2] : std::string_view();
+  const std::string_view argument = fields[2];
   if (verb == "tick") return model_.is_playing ? play_next_link() : "";
   saved_.reset();
   if (other_) choose_view(*other_, verb, argument);

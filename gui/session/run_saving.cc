@@ -46,9 +46,10 @@ Result<course::SharedRun> RunFiles::share(course::SharedData data) {
 
 Result<std::vector<course::SharedRun>> RunFiles::share_marks(std::string_view form,
                                                              course::SharedData data) {
-  if (form == "report" && host_.explainer().model().is_kept)
+  if (form == "report" && host_.explainer().model().is_kept) {
     return host_.explainer().share(data).transform(
         [](const auto& one) { return std::vector{one}; });
+  }
   if (form == "page" || form == "report")
     return share(data).transform([](const auto& one) { return std::vector{one}; });
   if (host_.is_busy()) return LongWork::refusal();

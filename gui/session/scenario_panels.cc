@@ -164,11 +164,18 @@ bool ScenarioPanels::escape() {
   return true;
 }
 
+namespace {
+
+bool is_scenario_action(const PanelAction& action) {
+  return (action.panel == kScenarioPanel || action.panel == kOutcomesPanel) && !action.verb.empty();
+}
+
+}  // namespace
+
 void ScenarioPanels::apply(std::string_view action) {
   // It owns its words, since they may be those of a model that the action replaces.
   const PanelAction parsed = parse_panel_action(action);
-  if (parsed.panel != kScenarioPanel && parsed.panel != kOutcomesPanel) return;
-  if (parsed.verb.empty() || host_.is_busy()) return;
+  if (!is_scenario_action(parsed) || host_.is_busy()) return;
   if (parsed.verb == "crash") return crash_in_compaction(host_, parsed);
   if (!is_offered()) return;
   if (parsed.verb == "prompt") return prepare_for(parsed.text);
@@ -178,7 +185,7 @@ void ScenarioPanels::apply(std::string_view action) {
   if (action == kFindOutcomeAction) {
     apply("outcomes open");
     if (map_model().menu != "find") apply("outcomes menu find");
-  } else if (parsed.panel == kOutcomesPanel && parsed.verb == "pasted") {
+  } else if (action == "outcomes pasted") {
     apply("outcomes open");
     apply("outcomes expected");
   } else if (opens_or_closes_lines(parsed)) {

@@ -41,7 +41,7 @@ void add_tokens(const sim::World& world, std::set<std::string>& tokens) {
 }
 
 // The tokens that follow from the run's secret. The copy issues other ones in their place.
-Result<std::set<std::string>> secret_tokens(const sim::Timeline& timeline) {
+Result<std::set<std::string>> secret_tokens(const sim::Timeline& timeline, Pseudonyms& pseudonyms) {
   std::set<std::string> out;
   if (!has_token_seeds(timeline)) return out;
   sim::Timeline again(timeline.config());
@@ -50,6 +50,9 @@ Result<std::set<std::string>> secret_tokens(const sim::Timeline& timeline) {
       return fail(done.error());
     add_tokens(again.world(), out);
   }
+  // A mark's note or a title may quote one.
+  for (const std::string& token : out)
+    (void)pseudonyms(Datum::Token, token.substr(0, token.find('.')));
   return out;
 }
 
@@ -174,6 +177,12 @@ bool has_token(const sim::Action& action) {
   return (ask != nullptr && !ask->token.empty()) || (watch != nullptr && !watch->token.empty());
 }
 
+std::uint64_t steps_of_command(const script::RecordedCommand& command) {
+  std::uint64_t out = 0;
+  for (const script::RecordedAction& action : command.actions) out += action.times;
+  return out;
+}
+
 struct CollectedRun {
   bool has_tokens = false;
   bool has_disks = false;
@@ -249,11 +258,8 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms& pseu
   pseudonyms.settle();
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   const auto canceled = [] { return fail(Errc::Budget, "copying the run was canceled"); };
-  auto tokens = secret_tokens(timeline);
+  auto tokens = secret_tokens(timeline, pseudonyms);
   if (!tokens) return fail(tokens.error());
-  // A mark's note or a title may quote one.
-  for (const std::string& token : *tokens)
-    (void)pseudonyms(Datum::Token, token.substr(0, token.find('.')));
   sim::Timeline out(without_token_seeds(timeline.config()));
   AnonymizedWorld copy(out, *std::move(tokens));
   for (const script::RecordedCommand& command : run.commands) {
@@ -261,9 +267,7 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms& pseu
     const auto line = anonymized_line(pseudonyms, command.text);
     if (!line) return fail(line.error());
     out.begin_command(*line);
-    std::uint64_t steps = 0;
-    for (const script::RecordedAction& action : command.actions) steps += action.times;
-    for (; steps > 0; --steps) {
+    for (std::uint64_t steps = steps_of_command(command); steps > 0; --steps) {
       const std::size_t at = out.position() + 1;
       const auto done = changed(pseudonyms, timeline.action_before(at), &copy)
                             .and_then([&](const sim::Action& one) { return out.perform(one); });

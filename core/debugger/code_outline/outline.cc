@@ -157,9 +157,10 @@ class FileReader {
     const auto takes = [&](std::initializer_list<std::string_view> types) {
       return tokens_.find(head.parameters + 1, end, types) < end;
     };
-    if (path_.starts_with("core/sim/"))
+    if (path_.starts_with("core/sim/")) {
       return !takes(
           {"Effects", "ActionContext", "ClientContext", "ConnectionContext", "CallContext"});
+    }
     return head.result_type == "Readiness" || takes({"ConstContext"}) ||
            tokens_.is_any(head.parameters - 1,
                           {"find_slot", "edit_slot", "drop_slot", "awaits_initial_check"});

@@ -87,9 +87,10 @@ WordedFact key_not_found(const Decision& d) {
     return (one.ignore_value || one.ignore_lease) &&
            !store.index().find(one.key, store.current_revision());
   });
-  if (!put)
+  if (!put) {
     return {"operation-unknown",
             "the transaction has an operation that is neither a get, put, delete nor txn"};
+  }
   return {"key-missing",
           "the key {key} [does|did] not exist at revision {revision}, so the put [cannot|could "
           "not] keep its {field}",
@@ -486,10 +487,11 @@ WordedFact not_for_learner(const Decision& /*d*/) {
 WordedFact not_leader(const Decision& d) {
   const NodeId leader = d.run().raft.leader();
   const narration::Operand request{"request", describe_request(d)};
-  if (leader == NodeId(0))
+  if (leader == NodeId(0)) {
     return {"leader-unknown",
             "only the leader serves `{request}`, and {n} [knows|knew] of none",
             {request}};
+  }
   return {"leader-elsewhere",
           "only the leader serves `{request}`, and {n} [follows|followed] {leader}",
           {request, {"leader", member_name(d.world, leader)}}};

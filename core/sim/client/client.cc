@@ -125,15 +125,17 @@ void look_at_endpoints(ClientContext& context, std::uint64_t number) {
     // From now on, a request that was sent ahead of the handshake may take effect.
     const MemberReach reach = context.network.of(call.via);
     if (reach == MemberReach::Serving || reach == MemberReach::Mute) call.is_connecting = false;
-    if (call.phase == UnaryCall::Phase::AwaitConnection)
+    if (call.phase == UnaryCall::Phase::AwaitConnection) {
       context.set_timer({TimerId::Kind::Call, no},
                         next_chance(context, process.conn, route_of(call)));
+    }
   }
   for (const std::uint64_t no : process.watches) {
     const Watch& watch = *context.client.watches.find(no);
-    if (watch.phase == StreamPhase::AwaitConnection)
+    if (watch.phase == StreamPhase::AwaitConnection) {
       context.set_timer({TimerId::Kind::Watch, no},
                         next_chance(context, process.conn, route_of(watch, no)));
+    }
   }
   if (process.program != 0) program_endpoints_changed(context, process.program);
 }

@@ -522,6 +522,13 @@ void Repl::run_listen_command(const script::Listen& command) {
   if (!done) status_ = stopped(done.error());
 }
 
+// The last command may have started or stopped the API server.
+void Repl::watch_server() {
+  if (api_server_ == nullptr) return reader_.watch(std::nullopt);
+  reader_.watch(platform::EventSource{.descriptor = api_server_->descriptor(),
+                                      .poll = [this] { return poll_server(); }});
+}
+
 int Repl::converse(const std::string& greeting) {
   // Only a prompt resets the flag, so a Ctrl-C between Enter and the start of a command still stops that command.
   std::optional<platform::Interrupt> interrupt;
@@ -530,13 +537,7 @@ int Repl::converse(const std::string& greeting) {
     out(greeting);
   }
   while (!is_left_) {
-    // The last command may have started or stopped the API server.
-    if (api_server_ == nullptr) {
-      reader_.watch(std::nullopt);
-    } else {
-      reader_.watch(platform::EventSource{.descriptor = api_server_->descriptor(),
-                                          .poll = [&] { return poll_server(); }});
-    }
+    watch_server();
     const bool is_pasted = !pasted_.empty();
     if (!is_pasted) transcript_.end_paste();
     const auto line = next_line(prompt_of(session_.interpreter()));

@@ -89,6 +89,7 @@ class Repl {
   void run_listen_command(const script::Listen& command);
   // Returns the API server's recent activity, in complete lines.
   std::string poll_server();
+  void watch_server();
 
   course::FileSession& session_;
   platform::LineEditor reader_;

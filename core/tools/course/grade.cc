@@ -241,6 +241,17 @@ bool may_have_interim_points(const LabProgress& course, const Part& part,
          course.keeps_earned_points();
 }
 
+bool has_acted_after(const script::Command& one, bool had_acted) {
+  return !starts_over(one) && (had_acted || !script::has_trait(one.body, script::Trait::Responds));
+}
+
+// Counts the lines that change the student's invariants, and says whether there have been too many to try this state.
+bool waits_for_last_line(const Part& part, const script::Command& one,
+                         const std::vector<script::Command>& commands, std::size_t& changes) {
+  if (part.task.is<InvariantTask>() && is_command(one.body, {"always", "forget"})) ++changes;
+  return changes > kMaxTriedInvariants && &one != &commands.back();
+}
+
 Result<ReplayedTask> replay_task(LabProgress& course,
                                  const std::vector<script::Command>& commands) {
   const Part& part = course.parts()[course.part()];
@@ -259,8 +270,7 @@ Result<ReplayedTask> replay_task(LabProgress& course,
       // It explains the lost points better than an interim grade does.
       if (so_far->points >= out.earlier.points) out.earlier = std::move(*so_far);
     }
-    has_acted =
-        !starts_over(one) && (has_acted || !script::has_trait(one.body, script::Trait::Responds));
+    has_acted = has_acted_after(one, has_acted);
     alone = play_again(course, {one}, [&] { return ++looks <= kMaxProgressCallbacks; }) && alone;
     if (looks > kMaxProgressCallbacks) {
       out.at_end.max_points = conditions.open.size() + part.task.limits.size();
@@ -269,8 +279,7 @@ Result<ReplayedTask> replay_task(LabProgress& course,
       weigh(out.at_end, part.task.points);
       return out;
     }
-    if (part.task.is<InvariantTask>() && is_command(one.body, {"always", "forget"})) ++invariants;
-    if (invariants > kMaxTriedInvariants && &one != &commands.back()) continue;
+    if (waits_for_last_line(part, one, commands, invariants)) continue;
     look_whether_done(course, done);
     if (alone && has_acted && may_have_interim_points(course, part, conditions, done.has_value()))
       out.note(interim_grade(course, conditions, done));
@@ -436,6 +445,13 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
   return out;
 }
 
+// An attempt with its checksum cannot be the one that has lost the line.
+void refuse_hidden_show_me(std::size_t part, const PartRecord& record, const Attempt& attempt,
+                           AttemptGrade& out) {
+  if (lacks_show_me(record) && integrity_of(part, attempt) != Integrity::Intact)
+    refuse_edited("The record was edited: a `show me` was removed from it.", out);
+}
+
 Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record,
                                 AnswerCredit credit) {
   const std::vector<Attempt>& attempts = record.attempts;
@@ -444,8 +460,7 @@ Result<AttemptGrade> grade_part(Courses& courses, std::size_t part, const PartRe
   for (std::size_t number = attempts.size(); number > 0; --number) {
     auto one = grade_attempt(courses, part, attempts[number - 1]);
     if (!one) return fail(one.error());
-    if (lacks_show_me(record) && integrity_of(part, attempts[number - 1]) != Integrity::Intact)
-      refuse_edited("The record was edited: a `show me` was removed from it.", *one);
+    refuse_hidden_show_me(part, record, attempts[number - 1], *one);
     if (credit == AnswerCredit::Any) one->credit_wrong_answers();
     if (number < attempts.size()) one->task.attempt = number;
     if (best) add_earlier(*one, *best);

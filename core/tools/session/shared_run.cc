@@ -77,9 +77,10 @@ std::vector<SharedProbe> recorded_probes(const FileSession& run, const std::stri
     const auto command = scenario::command_of(line);
     const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
     if (line.kind == Kind::Cluster) words = script::to_text(command->body);
-    if (plain != nullptr && (line.end > line.begin || line.kind == Kind::Wait))
+    if (plain != nullptr && (line.end > line.begin || line.kind == Kind::Wait)) {
       words =
           anonymize::anonymized_line(pseudonyms, to_text(script::with_texts_filled(*plain, end)));
+    }
     if (!words) return {};
     if (words->empty()) continue;
     out.push_back({SharedProbe::Kind::ScenarioLine, text("{}:{}..{}", branch, line.begin, line.end),

@@ -872,9 +872,10 @@ class TreePainter {
     if (matches(node)) return fitting({"matches " + watchers_of(node), "matches"});
     if (is_on_path(node) && lookup_.key < range_of(node).begin)
       return fitting({"begins after " + key_label(), "start > " + key_label(), "start > key"});
-    if (is_on_path(node) && before_end(lookup_.key, nodes_[node].place.largest_end))
+    if (is_on_path(node) && before_end(lookup_.key, nodes_[node].place.largest_end)) {
       return fitting({text("{} comes after {}", max, key_label()),
                       text("{} > {}", max, key_label()), max + " > key", "max > key"});
+    }
     return is_new ? fitting({"new, " + max, "new"}) : max;
   }
 
@@ -935,9 +936,10 @@ class TreePainter {
     if (top_ > 0) draw_title(area);
     if (has_inset())
       inset_->draw(canvas_, Rect(px(4), area.top(), margins_.inset, area.height()), prefix_);
-    if (margins_.beside > 0)
+    if (margins_.beside > 0) {
       draw_rows(Rect(Point(area.right() + px(8), px(4)),
                      Point(canvas_.width() - px(8), area.bottom() - px(2))));
+    }
     canvas_.picture().end_part();
     if (margins_.below == 0) return;
     canvas_.rule(area.bottom());

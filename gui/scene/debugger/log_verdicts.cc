@@ -166,9 +166,10 @@ class LogVerdictPainter {
       const bool has_box = term.has_value();
       const Rect at(line.top_left(), Size(width_of(words), high));
       if (words.empty() || at.right() > line.right()) return;
-      if (has_box)
+      if (has_box) {
         canvas_.outline(at, term == Term(0) ? Color::Card : term_color(term->value()), color, 2,
                         false);
+      }
       canvas_.write(at, words, has_box ? Color::Text : color, face, Align::Centre);
       line = from_x(line, at.right());
     };
@@ -332,9 +333,10 @@ void draw_log_verdict(Canvas& canvas, const LogWindow& window, const LogGrid& gr
   std::optional<LogEquation> equation =
       fact != nullptr ? equation_of(*fact) : equation_of_unanswered_read(window);
   if (fact == nullptr && !equation) equation = equation_of_election(window);
-  if (equation)
+  if (equation) {
     return painter.draw_equation(*equation,
                                  fact == nullptr ? Color::Accent : comparison_color(*fact));
+  }
   // A deposed leader goes on counting until it hears of the new term.
   const auto* count = fact == nullptr ? nullptr : fact->as<CommitCount>();
   const std::uint32_t leader = count != nullptr ? fact->member : window.leader();

@@ -959,9 +959,10 @@ class LogPainter {
     if (!names_entries && !scene_.evidence.names(narration::NamedItem::Kind::Member)) return;
     canvas_.legend_item(line, "in the headline", [&](const Rect& at) {
       canvas_.picture().round(at.adjusted(0, 0, -px(11), 0), Color::Accent);
-      if (names_entries)
+      if (names_entries) {
         canvas_.outline(at.adjusted(px(5), px(1), 0, -px(1)), Color::None, Color::Accent, 1.6,
                         false);
+      }
     });
   }
 

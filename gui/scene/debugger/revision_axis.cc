@@ -107,9 +107,10 @@ void RevisionAxis::draw_keys(const Rect& line, const backend::Backend& backend,
     // Keys that are cut to a few letters would all look alike.
     if (canvas_.text_width(labels[x], Face::MonoSmall) > step_ - canvas_.px(5)) return;
   }
-  for (const auto& [x, label] : labels)
+  for (const auto& [x, label] : labels) {
     canvas_.write(Rect(x, line.top(), step_, line.height()), label, Color::Muted, Face::MonoSmall,
                   Align::Centre);
+  }
 }
 
 void RevisionAxis::draw_parts(const Rect& line, const backend::Backend& backend,

@@ -524,9 +524,10 @@ class RevisionPainter {
   }
 
   std::string record_label(const KeyLine& row, const KeyRecord& record, double width) const {
-    if (record.state == KeyRecord::State::Missing)
+    if (record.state == KeyRecord::State::Missing) {
       return canvas_.fitting({record.tombstone ? "del lost" : "put lost", "lost", "!"}, width,
                              Face::Small);
+    }
     if (record.tombstone) return canvas_.fitting({"deleted", "del", "d"}, width, Face::Small);
     return quoted_value(record.value, neighbor_value(row, record),
                         {canvas_.measurer(), Face::Small, width});
@@ -815,9 +816,10 @@ class RevisionPainter {
 }  // namespace
 
 Picture draw_revisions(const Scene& scene) {
-  if (compares_revisions(scene))
+  if (compares_revisions(scene)) {
     return draw_fitted(scene,
                        {[](const Scene&) { return NaturalSize(); }, draw_compared_revisions});
+  }
   return draw_fitted(scene, {natural_size_of_revisions,
                              [](const Scene& one) { return RevisionPainter(one).draw(); }});
 }

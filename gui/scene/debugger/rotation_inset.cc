@@ -96,9 +96,10 @@ void RotationInset::draw_gap(Canvas& canvas, const Rect& at, BytesView prefix) c
 double RotationInset::box_width(const Canvas& canvas) const {
   const Bytes prefix = shared_prefix(ranges());
   double out = canvas.px(kNarrowestInsetBox);
-  for (const Interval& range : ranges())
+  for (const Interval& range : ranges()) {
     out = std::max(out,
                    canvas.text_width(range_label(range, prefix), Face::MonoStrong) + canvas.px(14));
+  }
   return std::min(out, canvas.px(kWidestInsetBox));
 }
 

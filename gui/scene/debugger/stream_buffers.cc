@@ -60,11 +60,12 @@ class StreamReader {
     const watch::WatchStream* stream = memory_.watches.streams().find(who_.stream);
     if (stream == nullptr || lane_ == nullptr) return {};
     std::vector<StreamBuffer> out;
-    if (const std::vector<std::int64_t> held = held_revisions(memory_, who_); !held.empty())
+    if (const std::vector<std::int64_t> held = held_revisions(memory_, who_); !held.empty()) {
       out.push_back({.name = "held",
                      .responses = {{held.back(), held.size() > 1}},
                      .count = 1,
                      .is_held = true});
+    }
     const watch::EventChannel& events = stream->events;
     StreamBuffer& channel =
         out.emplace_back("channel", text("{} of {} slots", events.used(), events.slots()));
@@ -235,9 +236,10 @@ class BufferPainter {
 
   // The longest buffer gives up a slot until all fit. Returns whether they do.
   bool share_slots(double width) {
-    for (StreamBuffer& one : buffers_)
+    for (StreamBuffer& one : buffers_) {
       one.slots = std::clamp<std::size_t>(one.count + std::min<std::size_t>(one.free_slots, 4), 1,
                                           kShownSlots);
+    }
     while (total_width() > width) {
       StreamBuffer& longest = *std::ranges::max_element(buffers_, {}, &StreamBuffer::slots);
       if (longest.slots <= 2) return false;

@@ -368,9 +368,10 @@ class WatcherPainter {
       return std::pair(interest_in_buffers(one), one.line.touched());
     });
     const double spare = footer_.top() - top - buffers_height_;
-    if (buffers_height_ > 0 && subject->section != 3)
+    if (buffers_height_ > 0 && subject->section != 3) {
       draw_stream_buffers(canvas_, scene_, canvas_.line_at(top + spare / 2, buffers_height_),
                           *subject);
+    }
   }
 
   void draw_groups() {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 #include "base/text.h"
 
@@ -174,10 +175,10 @@ void draw_track_legend(Canvas& canvas, Rect line, const TrackLegend& legend) {
                        [&](const Rect& at) { draw_bookmark(canvas, at.centre()); });
   }
   // The rarest first, since the line may not hold them all.
-  for (auto one = legend.events.rbegin(); one != legend.events.rend(); ++one) {
-    canvas.legend_item(line, kEventLooks.at(static_cast<std::size_t>(*one)).label,
+  for (const auto one : legend.events | std::views::reverse) {
+    canvas.legend_item(line, kEventLooks.at(static_cast<std::size_t>(one)).label,
                        [&](const Rect& at) {
-                         draw_event_dot(canvas, Rect::around(at.centre(), canvas.px(4.5)), *one);
+                         draw_event_dot(canvas, Rect::around(at.centre(), canvas.px(4.5)), one);
                        });
   }
 }

@@ -52,6 +52,15 @@ RenewPhase after_leadership_check(HandlerLane& handler) {
   return handler.error ? refuse(handler, not_primary()) : RenewPhase::Admit;
 }
 
+RenewPhase after_peer(const RenewCall& call) {
+  return call.wait.is_answered ? RenewPhase::Answer : RenewPhase::Forward;
+}
+
+RenewPhase after_checkpoint(Context& context, HandlerLane& handler) {
+  if (!has_outcome(context, handler)) return refuse(handler, stop_waiting(context, handler));
+  return handler.error ? RenewPhase::Answer : RenewPhase::Refresh;
+}
+
 RenewPhase prepare_refresh(const Context& context, HandlerLane& handler, RenewCall& call);
 RenewPhase forward_renewal(Context& context, std::uint64_t no, HandlerLane& handler,
                            RenewCall& call);
@@ -105,16 +114,14 @@ std::optional<RenewPhase> renew_call(Context& context, std::uint64_t no, Handler
     case RenewPhase::Forward:  // waits for a leader, or the deadline
       return forward_renewal(context, no, handler, call);
     case RenewPhase::WaitPeer:  // waits for the leader's answer, or the time to ask again
-      return call.wait.is_answered ? RenewPhase::Answer : RenewPhase::Forward;
+      return after_peer(call);
     case RenewPhase::WaitRevoked:  // waits for the revocation, a demotion or the deadline
       return RenewPhase::Renew;
     case RenewPhase::Propose:  // waits for a leader, or the deadline
       if (!propose(context, no, handler, cleared_checkpoint(id))) return RenewPhase::Answer;
       return RenewPhase::WaitApply;
     case RenewPhase::WaitApply:  // waits for wake_handler, or the deadline
-      if (has_outcome(context, handler))
-        return handler.error ? RenewPhase::Answer : RenewPhase::Refresh;
-      return refuse(handler, stop_waiting(context, handler));
+      return after_checkpoint(context, handler);
   }
   return kDone;
 }

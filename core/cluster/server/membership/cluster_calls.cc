@@ -267,6 +267,10 @@ rpc::ClusterResponse serve_cluster(const Context& context, const ClusterCall& ca
   return rpc::MemberPromoteResponse{top, members.list()};
 }
 
+ProposedEntry entry_to_propose(const ClusterCall& call, const HandlerLane& handler) {
+  return call.change ? ProposedEntry(*call.change) : ProposedEntry(handler.request);
+}
+
 }  // namespace
 
 // -- The call
@@ -292,8 +296,7 @@ std::optional<ClusterPhase> cluster_call(Context& context, std::uint64_t no, Han
       return call.wait.is_answered ? ClusterPhase::Answer : ClusterPhase::Forward;
 
     case ClusterPhase::Propose: {  // waits for a leader, or the deadline
-      const ProposedEntry proposal =
-          call.change ? ProposedEntry(*call.change) : ProposedEntry(handler.request);
+      const ProposedEntry proposal = entry_to_propose(call, handler);
       if (!propose(context, no, handler, proposal)) return ClusterPhase::Answer;
       return ClusterPhase::WaitApply;
     }

@@ -125,6 +125,7 @@ void DebuggedRun::revive_faults(const std::vector<BranchOrigin>& origins) {
   conditions_.follow_cursor(timeline_);
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): its logs are moved from
 void DebuggedRun::keep_readers(const sim::Timeline& edited, InvariantMonitor old) {
   kept_steps_ = narration::kept_steps(timeline_, edited);
   if (kept_steps_.count == 0) {

@@ -244,6 +244,14 @@ Result<void> check_updated_urls(const rpc::Request& request, const sim::World& w
 
 // -- These fill in a request's endpoint, user and name, and return the client that owns it.
 
+void route_to_one_member(client::BeginCall& call, const Endpoints& endpoints,
+                         const sim::World& world) {
+  const bool needs_leader = asks_for_leader(call.request);
+  call.via = needs_leader ? leader_among(world, endpoints) : only(endpoints);
+  call.plan.finds_leader = needs_leader && call.style.as_etcdctl && !endpoints.empty();
+  if (endpoints.size() > 1 || call.plan.finds_leader) call.endpoints = endpoints;
+}
+
 Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
                                const sim::World& world) {
   const auto whom = whom_of(typed.arguments, world);
@@ -262,10 +270,7 @@ Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
   } else if (call.each) {
     call.endpoints = endpoints.empty() ? Endpoints{1} : endpoints;
   } else {
-    const bool needs_leader = asks_for_leader(call.request);
-    call.via = needs_leader ? leader_among(world, endpoints) : only(endpoints);
-    call.plan.finds_leader = needs_leader && call.style.as_etcdctl && !endpoints.empty();
-    if (endpoints.size() > 1 || call.plan.finds_leader) call.endpoints = endpoints;
+    route_to_one_member(call, endpoints, world);
   }
   call.plan.gets_roles = typed.arguments.is_on("--detail");
   if (call.style.as_etcdctl) plan_as_etcdctl(call, world);

@@ -214,6 +214,17 @@ bool MarkMover::names_the_same(const script::TimelineMark& old, const script::Ti
                                              latest_numbers(now_.world_at(mark.position)));
 }
 
+namespace {
+
+// Without a harm, the caption is gone. A second line has the step's sentence.
+void replace_caption_harm(script::MarkScreen& screen, const std::string& lead,
+                          const std::string& harm, const std::string& sentence) {
+  const std::string rule = screen.headline.contains('\n') ? "\n" + sentence : "";
+  screen.headline = harm.empty() ? "" : lead + harm + rule;
+}
+
+}  // namespace
+
 // Words that were stored cannot be computed again, so they stay only while all that they name is the same.
 void MarkMover::reword(const script::TimelineMark& old, script::TimelineMark& mark) {
   script::MarkScreen& screen = mark.screen;
@@ -229,8 +240,7 @@ void MarkMover::reword(const script::TimelineMark& old, script::TimelineMark& ma
   const std::string harm = words.empty() || !old.lost.empty() ? "" : harm_at_mark(old_, old);
   if (!harm.empty() && words.ends_with(harm)) {
     const std::string now = harm_at_mark(now_, mark);
-    const std::string rule = screen.headline.contains('\n') ? "\n" + sentence : "";
-    screen.headline = now.empty() ? "" : words.substr(0, words.size() - harm.size()) + now + rule;
+    replace_caption_harm(screen, words.substr(0, words.size() - harm.size()), now, sentence);
   } else if (is_same) {
     return;
   } else {

@@ -150,9 +150,10 @@ script::TimelineMark MarkedBranch::tied(const script::TimelineMark& mark) {
   }
   if (!has_fact || *step != mark.position)
     script::set_part(screen.about, "at", moment_at(mark, has_fact));
-  if (screen.since > 1)
+  if (screen.since > 1) {
     script::set_part(screen.about, "from",
                      moment_from(mark.position - std::exchange(screen.since, 0)));
+  }
   name_things(screen, facts_, mark.position);
   return out;
 }

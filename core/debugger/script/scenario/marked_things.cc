@@ -26,6 +26,11 @@ struct MarkedThing {
   std::string text = {};
 };
 
+std::string part_of_thing(const MarkedThing& one, bool is_item) {
+  return is_item ? text("{}:{}:{}:{}:{}", one.kind, one.member, one.number, one.last, one.text)
+                 : text("select:{}:{}:{}:{}", one.kind, one.member, one.number, one.text);
+}
+
 // Calls `change` for each thing of the two lists, and keeps those for which it returns true.
 template <class Change>
 void change_things(script::MarkScreen& screen, Change change) {
@@ -47,9 +52,7 @@ void change_things(script::MarkScreen& screen, Change change) {
       if (is_item) one.last = fields.next();
       one.text = fields.rest();
       if (!change(one)) continue;
-      out.push_back(
-          is_item ? text("{}:{}:{}:{}:{}", one.kind, one.member, one.number, one.last, one.text)
-                  : text("select:{}:{}:{}:{}", one.kind, one.member, one.number, one.text));
+      out.push_back(part_of_thing(one, is_item));
     }
     if (out != parts) *list = script::list_of_parts(out);
   }

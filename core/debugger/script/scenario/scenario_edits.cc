@@ -102,9 +102,10 @@ std::size_t fork_after_edit(const UserLines& old_lines, const UserLines& lines, 
 std::string remark_on_edit(const script::MarkSet& before, const script::MarkSet& after,
                            const std::vector<std::string>& branches) {
   std::vector<std::string> out;
-  if (!branches.empty())
+  if (!branches.empty()) {
     out.push_back(
         text("the edit also changes {}, whose marks share the line", joined(branches, ", ")));
+  }
   const auto moved = std::ranges::count_if(after.all(), [&](const script::TimelineMark& one) {
     const script::TimelineMark* old = before.find(one.name);
     return one.lost.empty() && !one.changed.empty() && old != nullptr && *old != one;

@@ -42,9 +42,10 @@ std::pair<FactPlaces, narration::Operand> named_links(const sim::World& world,
     const std::string name = server::to_text(center);
     if (to.size() == links.size())
       return {center, {"links", text("the links from {} to {}", name, narration::format_list(to))}};
-    if (from.size() == links.size())
+    if (from.size() == links.size()) {
       return {center,
               {"links", text("the links from {} to {}", narration::format_list(from), name)}};
+    }
     if (2 * to.size() == links.size() && std::ranges::all_of(links, is_mutual)) {
       return {
           center,

@@ -267,6 +267,23 @@ void add_auth_enabling(Slice& slice, const Decision& d) {
       slice, d, LinkRole::Trigger, [&](const auto&) { return d.user.username.empty(); });
 }
 
+// The errors that are about the members and their leader.
+void follow_refusal_by_cluster(Slice& slice, const Decision& d) {
+  const std::size_t before = d.step - 1;
+  const auto is = [&](auto... codes) { return ((d.error->code == codes) || ...); };
+  if (is(Errc::UnhealthyCluster, Errc::NotEnoughStarted))
+    slice.suspect(absent_voters(d.world, d.member), before);
+  if (is(Errc::UnhealthyCluster) && d.world.now() < seconds(5))
+    slice.add_state("cluster-young", 0, {}, {{"time", d.world.now()}}).remarks();
+  if (is(Errc::LearnerNotReady, Errc::LeaderTransferTimeout)) follow_lagging_target(slice, d);
+  if (is(Errc::NotForLearner, Errc::TooManyLearners, Errc::BadLeaderTransferee))
+    follow_learner(slice, d);
+  if (is(Errc::MemberExists, Errc::PeerUrlExists, Errc::MemberNotFound))
+    follow_member_change(slice, d);
+  if (is(Errc::ProposalDropped)) follow_dropped_proposal(slice, d);
+  if (is(Errc::NoLeader)) slice.suspect(trace::leader_obstacle(d.world, d.member).blockers, before);
+}
+
 // The other errors follow from the request alone, or from a fault that the replays find.
 void follow_operands(Slice& slice, const Decision& d, const trace::TracedRequest* request) {
   const std::size_t before = d.step - 1;
@@ -285,17 +302,7 @@ void follow_operands(Slice& slice, const Decision& d, const trace::TracedRequest
   if (is(Errc::PermissionDenied)) follow_denial(slice, d);
   if (is(Errc::UserEmpty)) add_auth_enabling(slice, d);
   if (is(Errc::AuthFailed) && request != nullptr) follow_changed_user(slice, d, request->user);
-  if (is(Errc::UnhealthyCluster, Errc::NotEnoughStarted))
-    slice.suspect(absent_voters(d.world, d.member), before);
-  if (is(Errc::UnhealthyCluster) && d.world.now() < seconds(5))
-    slice.add_state("cluster-young", 0, {}, {{"time", d.world.now()}}).remarks();
-  if (is(Errc::LearnerNotReady, Errc::LeaderTransferTimeout)) follow_lagging_target(slice, d);
-  if (is(Errc::NotForLearner, Errc::TooManyLearners, Errc::BadLeaderTransferee))
-    follow_learner(slice, d);
-  if (is(Errc::MemberExists, Errc::PeerUrlExists, Errc::MemberNotFound))
-    follow_member_change(slice, d);
-  if (is(Errc::ProposalDropped)) follow_dropped_proposal(slice, d);
-  if (is(Errc::NoLeader)) slice.suspect(trace::leader_obstacle(d.world, d.member).blockers, before);
+  follow_refusal_by_cluster(slice, d);
 }
 
 // The errors that no check of a member's code has a record of.

@@ -18,6 +18,7 @@ bool has_attempts_left(const CallContext& context, const UnaryCall& call) {
 
 // A login is a write, so it is not repeated. Early releases try each endpoint with it all the same.
 bool repeats_login(const CallContext& context) {
+  // NOLINTNEXTLINE(readability-simplify-boolean-expr): the Source view folds only an `if`
   if (context.release_does(Change::ClientLogsInOnce)) return false;
   return true;
 }

@@ -113,9 +113,10 @@ PhaseOrResult after_failure(CallContext& context, UnaryCall& call, const Setback
   /// True if it is safe to send the request again.
   if (is_safe_to_retry(context, call, setback)) return retry(context, call, setback);
   // A stream whose login fails will try again, and record that instead.
-  if (is_unavailable(error) && call.about.watch == 0)
+  if (is_unavailable(error) && call.about.watch == 0) {
     context.record(
         {.kind = ClientDecision::Kind::DidNotRetry, .about = call.about, .reason = setback});
+  }
   return failed(call, error);
 }
 
@@ -141,9 +142,10 @@ PhaseOrResult unary_call(CallContext& context, UnaryCall& call, const CallEvent&
       if (answer == nullptr)
         return after_failure(context, call, as_it_concerns(call, get<Setback>(event)));
       on_message_read(context, context.conn, call.via);
-      if (answer->error)
+      if (answer->error) {
         return after_failure(context, call,
                              {Setback::Kind::ErrorResponse, call.via, answer->error});
+      }
       if (call.auth.is_pending) return after_login(context, call, *answer);
       return CallResult{.answer = *answer};
     }

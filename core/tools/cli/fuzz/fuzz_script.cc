@@ -101,9 +101,10 @@ struct SearchWatcher {
 
   std::string reached() const {
     if (run == nullptr) return "Planning the faults to try.";
-    if (run->best_so_far() != nullptr)
+    if (run->best_so_far() != nullptr) {
       return text("{} runs in {:.0f} s, looking for more finds.", run->tally().runs,
                   line.seconds());
+    }
     return text("{} of at most {} runs in {:.0f} s, no find yet.", run->tally().trials,
                 run->planned_runs(), line.seconds());
   }

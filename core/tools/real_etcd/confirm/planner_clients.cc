@@ -54,6 +54,15 @@ real::ClientRoute Planner::route_of(const Begin& begin, std::uint32_t client_id)
   return route;
 }
 
+namespace {
+
+bool begins_session(const client::BeginProgram* program) {
+  return program != nullptr && (holds_alternative<client::KeepAlive>(program->work) ||
+                                holds_alternative<client::LockHold>(program->work));
+}
+
+}  // namespace
+
 Result<void> Planner::submit(const script::Arguments& arguments) {
   const auto submission = script::submission_of(command_->body, world());
   if (!submission) return fail(Errc::Expectation, submission.error().detail);
@@ -71,8 +80,7 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
         "simulator");
   }
   const auto* program = get_if<client::BeginProgram>(&command);
-  if (program != nullptr && (holds_alternative<client::KeepAlive>(program->work) ||
-                             holds_alternative<client::LockHold>(program->work))) {
+  if (begins_session(program)) {
     return start_session(*program, submission->client, is_background);
   }
   if (const auto* watch = get_if<client::BeginWatch>(&command)) {

@@ -166,9 +166,10 @@ class ScenarioShrinker {
     UserLine shorter = lines[at];
     player.play(shorter);
     work_ += shorter.end - shorter.begin;
-    for (std::size_t i = at + 1; i < lines.size(); ++i)
+    for (std::size_t i = at + 1; i < lines.size(); ++i) {
       lines[i] =
           without_revisions(lines[i], revision_after(player), revision_after(best_.players[at]));
+    }
     return lines;
   }
 

@@ -312,9 +312,11 @@ bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
 }
 
 const OutcomeMap::Row& OutcomeMap::estimate_of(const Row& row, const Sheet& own) {
-  if (!row.like || row.tried >= std::min(kCoarseCells, row.cells.size())) return row;
+  const bool has_own = !row.like || row.tried >= std::min(kCoarseCells, row.cells.size());
   const auto other =
-      std::ranges::find(own.rows, AddedFault{row.fault.choice, *row.like}, &Row::fault);
+      has_own ? own.rows.end()
+              : std::ranges::find(own.rows, AddedFault{row.fault.choice, *row.like}, &Row::fault);
+  // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): the row is one of the sheet's
   return other == own.rows.end() ? row : *other;
 }
 

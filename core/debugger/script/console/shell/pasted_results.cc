@@ -93,13 +93,14 @@ std::vector<std::string> comparable_lines(std::string_view output) {
 }  // namespace
 
 void PastedResults::refer_to_results(PlainCommand& command) const {
+  const auto refer_to_id = [&](const std::string& word) {
+    const std::string* name = ids_.name_of(whole_number(word, 16).value_or(0));
+    if (name == nullptr) return word;
+    return is_member_name(*name) ? *name : to_text(ResultReference{*name});
+  };
   const auto refer = [&](RequestPart part, const std::string& word) -> Result<std::string> {
     if (part == RequestPart::Text) return ids_.with_references(word);
-    if (part != RequestPart::Revision) {
-      const std::string* name = ids_.name_of(whole_number(word, 16).value_or(0));
-      if (name == nullptr) return word;
-      return is_member_name(*name) ? *name : to_text(ResultReference{*name});
-    }
+    if (part != RequestPart::Revision) return refer_to_id(word);
     const std::int64_t revision = whole_number<std::int64_t>(word).value_or(0);
     for (const std::int64_t offset : {0, 1}) {
       const auto found = revisions_.find(revision - offset);

@@ -128,7 +128,11 @@ std::string as_posix_command(std::string_view line) {
   char quote = '\0';
   for (std::size_t at = 0; at < typed.size(); ++at) {
     const char c = typed[at];
-    if ((c == '"' || c == '\'') && (quote == '\0' || quote == c)) quote = quote == c ? '\0' : c;
+    if (c == quote) {
+      quote = '\0';
+    } else if (quote == '\0' && std::string_view("\"'").contains(c)) {
+      quote = c;
+    }
     const bool escapes = quote != '\'' && (c == '`' || (c == '^' && at + 1 == typed.size()));
     if (c == '\\' && quote != '\'') out += c;
     out += escapes ? '\\' : c;

@@ -182,9 +182,10 @@ TranscriptEntry TranscriptReader::after_prompt(SourceLine line, std::size_t prom
     return output_entry(std::move(line));
   TranscriptEntry entry{.line = std::move(line), .has_prompt = true};
   entry.is_for_windows = has_windows_prompt(entry.line.text);
-  if (entry.is_for_windows)
+  if (entry.is_for_windows) {
     entry.line.text.replace(prompt, std::string::npos,
                             as_posix_command(entry.line.text.substr(prompt)));
+  }
   entry.line.text.replace(0, prompt, std::string(std::max<std::size_t>(prompt, 2) - 2, ' ') + "$ ");
   if (entry.line.text.ends_with("^C")) return doubted(std::move(entry), kCanceledLine);
   if (is_in_value) return doubted(std::move(entry), kMayBeInValue);

@@ -116,7 +116,7 @@ std::string RevisionOrigins::of_flag(const RecordedAttempt& sender, std::int64_t
     const auto write = writes_.find(revision - by);
     return write == writes_.end() ? "" : reference(write->second, Field::Revision, by);
   };
-  if (revision <= 0 || revision - offset < kFirstWrittenRevision - (offset > 0 ? 1 : 0))
+  if (revision <= 0 || revision - offset < kFirstWrittenRevision - std::int64_t{offset > 0})
     return std::to_string(revision);
   if (std::string own_key = offset < 0 ? written(offset) : ""; !own_key.empty()) return own_key;
   for (const bool must_be_own : {true, false}) {

@@ -427,9 +427,9 @@ TEST(Marks, AnEditLeavesTheWordsOfOtherRowsAndAMarksRowHasItsActions) {
   }
   const auto wordings = [&] {
     on.scenario_panels().script();
-    std::vector<std::string> out;
     const scene::ScenarioModel& model = on.scenario_panels().lines_model();
-    for (std::size_t i = 0; i < model.rows.size(); ++i) out.push_back(model.row(i).wording);
+    std::vector<std::string> out(model.rows.size());
+    for (std::size_t i = 0; i < out.size(); ++i) out[i] = model.row(i).wording;
     return out;
   };
   std::vector<std::string> before = wordings();

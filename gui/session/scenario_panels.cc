@@ -166,6 +166,8 @@ bool ScenarioPanels::escape() {
 
 namespace {
 
+constexpr std::string_view kPastedOutcomesAction = "outcomes pasted";
+
 bool is_scenario_action(const PanelAction& action) {
   return (action.panel == kScenarioPanel || action.panel == kOutcomesPanel) && !action.verb.empty();
 }
@@ -185,7 +187,7 @@ void ScenarioPanels::apply(std::string_view action) {
   if (action == kFindOutcomeAction) {
     apply("outcomes open");
     if (map_model().menu != "find") apply("outcomes menu find");
-  } else if (action == "outcomes pasted") {
+  } else if (action == kPastedOutcomesAction) {
     apply("outcomes open");
     apply("outcomes expected");
   } else if (opens_or_closes_lines(parsed)) {

@@ -59,7 +59,7 @@ void check_entries(ViolationCollector& invariants, const Raft& raft) {
                      index, last);
     last = entry.term;
   }
-  // The WAL has a batch's entries before its term, so a crash can keep them and lose it. The member had not answered yet.
+  // The WAL has a batch's entries before its term, so a crash can keep them and lose it. Nothing was answered yet.
   const bool is_from_disk = log.unstable().offset() == log.unstable().end() && !raft.is_leader();
   invariants.holds(
       last <= raft.term() || is_from_disk, "no entry is of a later term than the member's",

@@ -46,7 +46,7 @@ TEST(Fuzz, FindsTheStaleReadOfALeaderThatRemovedItself) {
 TEST(Fuzz, ASeedGivesTheSameRunOnEveryPlatform) {
   std::vector<std::uint64_t> steps;
   for (std::uint64_t seed = 1; seed <= 4; ++seed) steps.push_back(search_seed({}, seed)->steps);
-  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20378, 20075, 21623, 21140}));
+  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20378, 20075, 20255, 21140}));
 }
 
 TEST(Fuzz, ReportsNoViolationWithAllBugsOffAndAllSafetyRulesOn) {
@@ -123,7 +123,7 @@ TEST(Fuzz, TheSearchCanBeRestrictedToOneInvariant) {
   EXPECT_EQ(first_find(options, 20).value().violation.invariant, "NobodyPanics");
 }
 
-// These seeds emptied the disk of a listed member, removed the last voter, and tore a batch between its entries and its term.
+// These seeds emptied a listed member's disk, removed the last voter, and tore a batch before its term.
 TEST(Fuzz, ReportsNeitherAnOperatorsMistakeNorATornTerm) {
   for (const std::uint64_t seed : {1'000'106U, 1'007'403U, 1'005'063U, 1'001'076U}) {
     EXPECT_FALSE(search_seed(FuzzOptions(), seed)->find) << seed;

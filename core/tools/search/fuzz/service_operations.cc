@@ -29,10 +29,35 @@ std::uint32_t number_of_listed(const rpc::Member& member) {
   return server::number_of_url(member.peer_urls.front());
 }
 
-// `join` empties the disk at that address, which no operator would do to a member that is still listed.
+// `join` empties the disk at that address, and takes its ID from any running member. So an operator waits until no
+// member lists an earlier one there, apart from the one that has just been removed.
 bool is_still_listed(const sim::World& world, std::uint32_t no) {
-  return no <= world.member_count() &&
-         std::ranges::contains(listed_members(world), world.member(no).id(), &rpc::Member::id);
+  if (no > world.member_count()) return false;
+  const std::vector<rpc::Member> latest = listed_members(world);
+  const NodeId last = world.member(no).id();
+  if (std::ranges::contains(latest, last, &rpc::Member::id)) return true;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    for (const rpc::Member& one : memory->membership.list()) {
+      if (number_of_listed(one) == no && one.id != last &&
+          !std::ranges::contains(latest, one.id, &rpc::Member::id))
+        return true;
+    }
+  }
+  return false;
+}
+
+// Whether a client has asked to remove a member that is still listed, which may yet take effect.
+bool has_pending_removal(const sim::World& world) {
+  const std::vector<rpc::Member> latest = listed_members(world);
+  for (const auto& [client_no, client] : world.clients()) {
+    for (const auto& [call_no, call] : client->calls()) {
+      const auto* removal =
+          get_if<rpc::MemberRemoveRequest>(get_if<rpc::ClusterRequest>(&call.request));
+      if (removal != nullptr && std::ranges::contains(latest, removal->id, &rpc::Member::id))
+        return true;
+    }
+  }
+  return false;
 }
 
 std::ptrdiff_t listed_voters(const sim::World& world) {
@@ -282,7 +307,8 @@ void ScenarioGenerator::rotate_members() {
 // Removing one of two voters often ends a scenario: if it stops before both know of that, no leader can be elected.
 // from: etcd raft doc.go (Implementation notes)
 bool ScenarioGenerator::may_remove_voter() const {
-  return listed_voters(world()) >= (is_wide() ? 2 : 3);
+  const std::ptrdiff_t voters = listed_voters(world());
+  return voters > 2 || (voters == 2 && is_wide() && !has_pending_removal(world()));
 }
 
 // An operator removes the member from the cluster, and may not wait for everyone to know before the next step.
@@ -340,7 +366,9 @@ void ScenarioGenerator::join_added_members() {
   if (!has(FuzzArea::Members)) return;
   wait({WaitKind::Settled}, seconds(3));
   for (const rpc::Member& one : listed_members(world())) {
-    if (world().number_of(one.id) == 0) command(text("join n{}", number_of_listed(one)));
+    const std::uint32_t no = number_of_listed(one);
+    if (world().number_of(one.id) == 0 && !is_still_listed(world(), no))
+      command(text("join n{}", no));
   }
 }
 

@@ -46,7 +46,7 @@ TEST(Fuzz, FindsTheStaleReadOfALeaderThatRemovedItself) {
 TEST(Fuzz, ASeedGivesTheSameRunOnEveryPlatform) {
   std::vector<std::uint64_t> steps;
   for (std::uint64_t seed = 1; seed <= 4; ++seed) steps.push_back(search_seed({}, seed)->steps);
-  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20378, 20075, 20255, 21140}));
+  EXPECT_EQ(steps, (std::vector<std::uint64_t>{20378, 20075, 20624, 21140}));
 }
 
 TEST(Fuzz, ReportsNoViolationWithAllBugsOffAndAllSafetyRulesOn) {

@@ -302,11 +302,11 @@ TEST_F(BugJourney, ALongHeadlineMovesNoPanel) {
     wait();
     EXPECT_EQ(shell().headline()->height(), height) << headline();
   }
-  sentence->setText(u"A sentence that goes on and on. "_s.repeated(8));
+  while (sentence->fontMetrics().horizontalAdvance(sentence->text()) <= sentence->width())
+    sentence->setText(sentence->text() + u" And so on."_s);
   QResizeEvent refit(sentence->size(), sentence->size());
   QCoreApplication::sendEvent(sentence, &refit);
   wait();
-  ASSERT_GT(sentence->fontMetrics().horizontalAdvance(sentence->text()), sentence->width());
   EXPECT_EQ(shell().headline()->height(), height);
 }
 

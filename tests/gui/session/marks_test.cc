@@ -187,9 +187,9 @@ TEST(Marks, AnAnswerBecomesAReportWhoseScriptHasTheMarks) {
   on.execute("put a 1");
   on.explainer().open();
   while (on.explainer().has_work()) on.explainer().advance();
-  auto links = on.explainer().model().answer.links;
-  std::erase_if(links,
-                [&](const auto& one) { return !on.explainer().model().is_of_this_run(one); });
+  std::vector<explain::WhyLink> links;
+  std::ranges::copy_if(on.explainer().model().answer.links, std::back_inserter(links),
+                       [&](const auto& one) { return on.explainer().model().is_of_this_run(one); });
   ASSERT_GE(links.size(), 2U);
   on.explainer().apply("why marks");
   on.explainer().apply("why marks");

@@ -245,8 +245,9 @@ test('an idle tab leaves the tile alone, and the editor opens during an outage a
   await page.click('#sheet button', 'Write the function here');
   await page.find('.CodeMirror', '');
   // Stands in for the server's checks, which give 8 points and then 5.
-  await page.ask(`void (() => { const { ask } = Class; const points = [8, 5];
-    Class.ask = (name, ...more) => (name === 'function' ? Promise.resolve({ points: points.shift(), of: 8, lost: [] }) : ask(name, ...more)); })()`);
+  await page.ask(`void (() => { const plain = window.fetch.bind(window); const points = [8, 5];
+    window.fetch = (address, ...more) => (/(^|[/])function$/.test(String(address))
+      ? window.Promise.resolve(new window.Response(JSON.stringify({ points: points.shift(), of: 8, lost: [] }))) : plain(address, ...more)); })()`);
   const editor = 'document.querySelector(".CodeMirror").CodeMirror';
   for (const [comment, points] of [['// good', '8 of 8'], ['// worse', '5 of 8']]) {
     await page.ask(`${editor}.replaceRange('${comment}\\n', { line: 0, ch: 0 })`);

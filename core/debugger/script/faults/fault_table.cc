@@ -121,6 +121,11 @@ constexpr std::array kFaultTable{
              .aim = FaultAim::History,
              .title = "Compaction",
              .verb = "is compacted"},
+    FaultRow{.form = "run PERIOD",
+             .undone_by = "",
+             .name = "wait",
+             .kind = FaultKind::Wait,
+             .aim = FaultAim::History},
 
     FaultRow{"cut", "heal LINK"},
     FaultRow{"stop", "restart MEMBER"},
@@ -146,7 +151,7 @@ const FaultRow& row_of(FaultKind kind) {
 
 const FaultRow* find_fault_row(const PlainCommand& fault) {
   const auto found = std::ranges::find_if(kFaultTable, [&](const FaultRow& one) {
-    return one.form.substr(0, one.form.find(' ')) == fault.row->name &&
+    return !one.undone_by.empty() && one.form.substr(0, one.form.find(' ')) == fault.row->name &&
            (one.only_with.empty() || fault.arguments.has(one.only_with));
   });
   return found == kFaultTable.end() ? nullptr : &*found;

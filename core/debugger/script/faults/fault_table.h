@@ -24,6 +24,7 @@ enum class FaultKind : std::uint8_t {
   CutOff,
   SilentCutOff,
   Compact,
+  Wait,  // no fault, and not offered: the time between two commands that a transcript does not show
 };
 
 // What a kind of fault is aimed at. A program is a watch, or a client command that keeps running, such as `lock`.

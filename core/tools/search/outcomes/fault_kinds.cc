@@ -165,6 +165,8 @@ std::string words_of(const FaultTarget& target) {
 }
 
 std::string words_of(const AddedFault& fault) {
+  if (fault.choice.kind == FaultKind::Wait)
+    return "the terminal is idle for " + narration::time_text(fault.choice.duration);
   const FaultRow& row = row_of(fault.choice.kind);
   const std::string what = text("{} {}", words_of(fault.target), row.verb);
   if (row.aim == FaultAim::History) return what;

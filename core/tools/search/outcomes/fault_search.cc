@@ -153,7 +153,9 @@ SearchTally FaultSearch::try_alternatives(const Find& find, std::size_t steps, F
 Find FaultSearch::completed(const Find& find, const ProgressCallback& progress) const {
   if (find.faults.empty()) return find;
   const FaultStage stage = stage_of(find, progress);
-  Find out = stage.baseline == nullptr ? find : with_window(find, stage, check_, progress);
+  Find out = stage.baseline == nullptr || !find.needs_fault()
+                 ? find
+                 : with_window(find, stage, check_, progress);
   out.account = account_of(out, *baseline_, report(), progress);
   return out;
 }

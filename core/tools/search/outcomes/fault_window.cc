@@ -118,7 +118,8 @@ FaultWindow window_between(const Baseline& on, const FaultMoment& start, const F
     sentence += is_single ? " on" : " to " + moment_text(on, end);
   }
   // The simulator gives no time to work that needs neither the disk nor the network.
-  if (width == Nanos(0)) {
+  // Without latencies, as in a recording, an fsync takes a nanosecond.
+  if (width < Nanos(1'000)) {
     const std::string steps = count_text(end.position - start.position, "step");
     return {closes ? text("{}, a window of only {}.", sentence, steps) : sentence + ".", width};
   }

@@ -9,7 +9,7 @@ namespace {
 
 // The less a find has to assume or to excuse, the better.
 std::pair<std::size_t, std::size_t> cost_of(const Find& find) {
-  return {find.changes.size(), find.faults.size()};
+  return {find.changes.size(), find.needs_fault() ? find.faults.size() : 0};
 }
 
 TargetRole role_of(const FaultTarget& target, std::uint32_t leader,
@@ -32,6 +32,10 @@ Mechanism mechanism_of(const AddedFault& fault, std::uint32_t leader,
 std::string_view to_text(TargetRole role) {
   constexpr std::array kNames{"leader", "clients-member", "follower", "client", "cluster"};
   return kNames.at(static_cast<std::size_t>(role));
+}
+
+bool Find::needs_fault() const {
+  return !faults.empty() && faults.front().fault.choice.kind != FaultKind::Wait;
 }
 
 std::vector<Mechanism> Find::mechanisms() const {

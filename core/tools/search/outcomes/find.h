@@ -87,6 +87,8 @@ struct Find {
   std::optional<FaultWindow> window = {};  // of the last fault
   std::optional<FindAccount> account = {};
 
+  // False if the scenario has the symptom as it is, or once more time passes between two of its lines.
+  bool needs_fault() const;
   std::vector<Mechanism> mechanisms() const;
   // In the order of a script.
   std::vector<AddedCommand> commands() const;

@@ -18,6 +18,7 @@ constexpr std::size_t kMaxListedChanges = 3;
 std::string mechanism_words(const PlacedFault& one) {
   constexpr std::array kRoles{"the leader", "the client's member", "a follower", "the client",
                               "the history"};
+  if (one.fault.choice.kind == FaultKind::Wait) return "a pause is enough, without any fault";
   const script::FaultRow& row = row_of(one.fault.choice.kind);
   const std::string_view role = kRoles.at(static_cast<std::size_t>(one.mechanism.role));
   if (row.aim == FaultAim::Link) return text("a link of {} {}", role, row.verb);
@@ -27,7 +28,8 @@ std::string mechanism_words(const PlacedFault& one) {
 
 // Names such as n1 and lock1 keep their case.
 std::string as_sentence_start(std::string words) {
-  if (words.starts_with("the ") || words.starts_with("a ")) words[0] = words[0] == 't' ? 'T' : 'A';
+  if (words.starts_with("the ") || words.starts_with("a ") || words.starts_with("every "))
+    words[0] = static_cast<char>(words[0] - 'a' + 'A');
   return words;
 }
 
@@ -82,7 +84,9 @@ FindWords words_of(const Find& find) {
           .why = find.account ? find.account->why : "",
           .window = find.window ? find.window->sentence : "",
           .changes = changes_text(find.changes),
-          .sign = find.account ? messages_text(find.account->messages, find.faults.size()) : ""};
+          .sign = find.account && find.needs_fault()
+                      ? messages_text(find.account->messages, find.faults.size())
+                      : ""};
 }
 
 std::string summary_of(const Find& find) {
@@ -90,7 +94,7 @@ std::string summary_of(const Find& find) {
   std::vector<std::string> commands;
   commands.reserve(find.faults.size());
   for (const PlacedFault& one : find.faults) commands.push_back(one.command.text);
-  return text("Found with `{}`. {}", joined(commands, "` and `"), find.evidence);
+  return text("Found with `{}`. {}", joined(commands, "` and `"), as_sentence_start(find.evidence));
 }
 
 std::string overview_of(const SearchRun& run) {

@@ -164,7 +164,12 @@ LineOutcome outcome_in(const FaultTrial& trial, std::size_t line,
 
 std::size_t request_near(const scenario::UserLines& lines, std::size_t line) {
   const auto is_request = [&](std::size_t i) {
-    return lines[i].kind == scenario::UserLine::Kind::Request && lines[i].end > lines[i].begin;
+    if (lines[i].kind != scenario::UserLine::Kind::Request || lines[i].end == lines[i].begin)
+      return false;
+    // What comes of `cancel w1` or `progress w1` is the result of the watch's own line.
+    const auto command = command_of(lines[i]);
+    const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+    return plain == nullptr || !plain->arguments.has("WATCH");
   };
   for (std::size_t i = std::min(line, lines.size() - 1); i > 0; --i) {
     if (is_request(i)) return i;

@@ -6,6 +6,8 @@
 #include <numeric>
 #include <set>
 
+#include "script/console/shell/pasted_results.h"
+
 namespace orrery::outcomes {
 namespace {
 
@@ -225,6 +227,21 @@ class FaultLister {
   std::vector<const AddedFault*> added_here_;
 };
 
+// A transcript does not show how long the user took between two commands, and a lease may have run out meanwhile.
+std::vector<FaultCandidate> pauses_of_typing(const Baseline& baseline, std::size_t last_line) {
+  const scenario::UserLines& lines = baseline.lines();
+  std::vector<FaultCandidate> out;
+  for (const Nanos duration : outlasting_durations(baseline)) {
+    for (std::size_t line = last_line; line > baseline.first_request(); --line) {
+      const bool has_pasted_result =
+          line + 1 < lines.size() && script::is_pasted_result(lines[line + 1].text);
+      if (has_pasted_result && !baseline.moments(line).empty())
+        out.push_back({&baseline.moments(line).front(), {{FaultKind::Wait, duration}, {}}});
+    }
+  }
+  return out;
+}
+
 // A kill at a failpoint leaves half-written files. While the apply loop waits, a commit may save half of its work.
 // Neither sets off much else, so the only second fault is a crash of that member.
 bool only_marks_the_disk(const FaultCandidate& one) {
@@ -325,7 +342,9 @@ std::vector<FaultCandidate> single_faults(const Baseline& baseline, const FaultL
     }
     if (!progress.lasts(0, 0)) return {};
   }
-  return lister.in_turns(progress);
+  auto out = limits.empty() ? pauses_of_typing(baseline, last_line) : std::vector<FaultCandidate>();
+  out.append_range(lister.in_turns(progress));
+  return out;
 }
 
 std::vector<std::size_t> first_faults(const std::vector<FaultCandidate>& singles) {

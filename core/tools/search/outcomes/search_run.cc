@@ -92,7 +92,7 @@ void SearchRun::finish() {
   if (list_.empty()) return;
   // The first find, the other mechanisms and the windows count alike.
   finish_part(3);
-  if (!best_so_far()->faults.empty()) look_for_other_mechanisms();
+  if (best_so_far()->needs_fault()) look_for_other_mechanisms();
   finish_part(2);
   const std::vector<const Find*> ranked = list_.ranked();
   const std::size_t count = std::min(ranked.size(), limits_.finds);

@@ -240,3 +240,54 @@ def test_a_certificate_matters_only_where_it_would_name_the_user(console, enter)
     users = "user add root:x\nuser grant-role root root\nauth enable\n"
     assert "add --user=NAME:PASSWORD" in console(*START, enter(users + put), status=2)
     console(*START, enter(f"{users}{put} --user=root:x"), 'expect leader.exists("a")')
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+def test_a_pause_is_the_whole_explanation_if_it_gives_the_pasted_results(console, enter):
+    pasted = (
+        "$ etcdctl lease grant 10\nlease 3c1d8a20be4f7705 granted with TTL(10s)\n"
+        "$ etcdctl put door open --lease=3c1d8a20be4f7705\nError: etcdserver: requested lease not found\n$ "
+    )
+    found = console("cluster 3", "settle", enter(pasted), "outcomes --expected")
+    assert "Found 1 explanation.\n1. A pause is enough, without any fault" in found
+    assert re.search(r"5  run 13s\n +6  put door", found)
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+def test_a_password_that_was_typed_at_a_prompt_is_assumed(console, enter):
+    pasted = (
+        "$ etcdctl user add root\nPassword of root: \nType password of root again for confirmation: \nUser root created\n"
+        "$ etcdctl auth enable\nAuthentication Enabled\n$ etcdctl --user=root put a 1\nPassword:\nOK\n$ "
+    )
+    assert "differs" not in console(*START, enter(pasted), "scenario", 'expect leader.exists("a")')
+
+
+def test_a_later_login_tells_the_password_that_was_typed(console):
+    pasted = "etcdctl user add root\netcdctl auth enable\netcdctl --user root:tulip put a 1"
+    console(*START, inserted(pasted), 'expect leader.exists("a")')
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+@pytest.mark.parametrize(("version", "note"), [("3.5.5", "`cluster 3 --preset v3.5.5`"), ("2.3.8", "does not simulate")])
+def test_the_version_in_a_report_names_its_release_and_starts_no_member(console, enter, version, note):
+    pasted = f"$ etcd --version\netcd Version: {version}\nGit SHA: 0123456\n$ etcdctl put a 1\nOK"
+    printed = console("cluster 3", *([] if enter is str else ["settle"]), enter(pasted), "expect n3.term >= 0")
+    assert note in printed
+
+
+@pytest.mark.parametrize("enter", [str, inserted])
+@pytest.mark.parametrize("pasted", ["set -eu\netcdctl put a 1", "ops@db1:/srv/etcd=> etcdctl put a 1\nOK"])
+def test_shell_options_and_an_arrow_prompt_do_not_stop_a_paste(console, enter, pasted):
+    console(*START, enter(pasted), 'expect leader.exists("a")')
+
+
+def test_a_scenario_skips_a_filter_that_the_terminal_would_have_to_apply(console):
+    line = "etcdctl put a 1 -w json | jq .header"
+    assert "ignored the filters" in console(*START, inserted(line), 'expect leader.exists("a")')
+    assert "jq" in console(*START, line, status=2)
+    assert "xargs" in console(*START, inserted("etcdctl get a | xargs etcdctl del"), status=2)
+
+
+@pytest.mark.parametrize("line", ["sudo systemctl stop etcd", "$ systemctl restart etcd", "docker stop etcd2"])
+def test_stopping_a_real_member_suggests_the_fault(console, line):
+    assert "`crash n1` stops a member" in console(*START, inserted(line), status=2)

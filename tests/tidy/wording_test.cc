@@ -24,6 +24,7 @@ constexpr auto kTextParsers = std::to_array<std::string_view>({
     "core/tools/real_etcd/mirror/real_cluster_client.cc",
     "core/tools/serve/etcd/startup_log_messages.cc",
     "core/debugger/script/console/shell/pasted_output.cc",
+    "core/debugger/script/console/shell/pasted_results.cc",
     "core/debugger/script/console/shell/shell.cc",
     // What compilers and students' programs print.
     "core/tools/cli/own_raft/debuggers.cc",

@@ -58,15 +58,9 @@ platform::Candidates candidates(const course::FileSession& session, const std::s
   return {.begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
 }
 
-// etcd's documentation lets etcdctl prompt for a new user's password. A pipe cannot be prompted, so use the password
-// that the documentation goes on to use.
+// A pipe cannot be prompted.
 void choose_password(script::SourceLine& source) {
-  constexpr std::string_view kPassword = "123";
-  if (script::Scanner(source).peek() != "etcdctl") return;
-  const auto prompt = script::missing_password(source);
-  if (!prompt || prompt->again.empty()) return;
-  source.text = script::answered_line(source.text, *prompt, std::string(kPassword));
-  err(text("{}{}\n", prompt->ask, kPassword));
+  for (const std::string& answered : script::assume_passwords(source, "")) err(answered + "\n");
 }
 
 script::Outcome noted(const std::string& message) {
@@ -295,6 +289,8 @@ bool Repl::take_typed(const std::string& line) {
     out(course::narrate(noted(text("ignored as {}: {}", what, entry.line.text)), style_));
   }
   if (is_output) {
+    if (const std::string note = script::note_on_release(entry.line.text); !note.empty())
+      out(course::narrate(noted(note), style_));
     shell_.results().take_output(entry.line.text);
     return true;
   }

@@ -101,6 +101,11 @@ Variables etcd_flags_of(const SourceLine& line, const Variables& environment) {
 
 void EtcdLines::take(const SourceLine& line, const Variables& flags, std::uint32_t members,
                      bool may_restart, TranslatedCommand& out) {
+  // It starts no member, and its pasted output gets a note.
+  if (flags.contains("version")) {
+    out.notes.emplace_back("ignored `etcd --version`");
+    return;
+  }
   Variables variables = applied_;
   const auto finds_peers = [](const auto& flag) {
     return flag.first == "initial-cluster" || flag.first.starts_with("discovery");

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "script/language/text/scanner.h"
 
@@ -19,7 +20,7 @@ bool has_password(const std::string& user) {
 std::optional<PasswordPrompt> of_login(const std::vector<Word>& all) {
   for (std::size_t i = 0; i < all.size(); ++i) {
     const Word& word = all[i];
-    PasswordPrompt out{.ask = "Password: ", .again = {}, .lead = {}, .owner = {}};
+    PasswordPrompt out{.ask = "Password: ", .again = {}, .lead = {}, .owner = {}, .user = {}};
     const std::string equals = text("{}=", kUserFlag);
     if (word.text == kUserFlag && i + 1 < all.size()) {
       out.begin = all[i + 1].offset, out.end = all[i + 1].end;
@@ -31,6 +32,7 @@ std::optional<PasswordPrompt> of_login(const std::vector<Word>& all) {
       continue;
     }
     if (has_password(out.owner)) return std::nullopt;
+    out.user = out.owner;
     out.owner += ':';
     return out;
   }
@@ -66,7 +68,18 @@ std::optional<PasswordPrompt> of_new_one(const std::vector<Word>& all) {
                         .begin = words[2]->end,
                         .end = words[2]->end,
                         .lead = adds ? " --new-user-password=" : " ",
-                        .owner = {}};
+                        .owner = {},
+                        .user = name};
+}
+
+// A transcript does not show what was typed at a prompt, but a later login may.
+std::string password_in(std::string_view transcript, const std::string& user) {
+  const std::vector<std::string_view> words = split_fields(transcript, " \t\r\n=\"'");
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    if (words[i - 1] == kUserFlag && words[i].starts_with(user + ":"))
+      return std::string(words[i].substr(user.size() + 1));
+  }
+  return "123";
 }
 
 }  // namespace
@@ -82,6 +95,17 @@ std::string answered_line(const std::string& line, const PasswordPrompt& prompt,
                           const std::string& password) {
   return text("{}{}{}{}", line.substr(0, prompt.begin), prompt.lead,
               word_text(prompt.owner + password), line.substr(prompt.end));
+}
+
+std::vector<std::string> assume_passwords(SourceLine& line, std::string_view transcript) {
+  std::vector<std::string> out;
+  if (Scanner(line).peek() != "etcdctl") return out;
+  while (const auto prompt = missing_password(line)) {
+    const std::string password = password_in(transcript, prompt->user);
+    line.text = answered_line(line.text, *prompt, password);
+    out.push_back(prompt->ask + password);
+  }
+  return out;
 }
 
 }  // namespace orrery::script

@@ -7,6 +7,8 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "script/language/text/source_location.h"
 
@@ -20,11 +22,16 @@ struct PasswordPrompt {
   std::size_t end = 0;
   std::string lead;
   std::string owner;
+  std::string user;
 };
 
 // The prompt for the first password that the line omits, as in `user add NAME`, `user passwd NAME` or `--user NAME`.
 std::optional<PasswordPrompt> missing_password(const SourceLine& line);
 std::string answered_line(const std::string& line, const PasswordPrompt& prompt,
                           const std::string& password);
+
+// Answers the prompts of an etcdctl command where the user cannot be asked. A user gets the password that `transcript`
+// has after `--user NAME:`, or else the one of etcd's documentation. Returns each prompt with its answer.
+std::vector<std::string> assume_passwords(SourceLine& line, std::string_view transcript);
 
 }  // namespace orrery::script

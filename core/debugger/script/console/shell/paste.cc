@@ -9,6 +9,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/shell/command_input.h"
+#include "script/console/shell/password_prompt.h"
 #include "script/console/shell/shell_input.h"
 #include "script/console/shell/shell_operators.h"
 #include "script/console/shell/shell_substitution.h"
@@ -55,11 +56,16 @@ std::string_view comment_at_end(std::string_view line) {
 class PasteReader {
  public:
   PasteReader(std::string_view pasted, Shell& shell, InputContext context)
-      : lines_(lines_of("line", with_line_feeds(pasted))), shell_(shell), context_(context) {}
+      : pasted_(pasted),
+        lines_(lines_of("line", with_line_feeds(pasted))),
+        shell_(shell),
+        context_(context) {}
 
   Paste read() {
     transcript_.begin_paste(lines_);
+    shell_.skip_filters(true);
     while (at_ < lines_.size()) take(transcript_.take(lines_[at_++]));
+    shell_.skip_filters(false);
     end_output(false);
     mark_lone_comments();
     if (output_lines_ > 0)
@@ -89,6 +95,8 @@ class PasteReader {
                 excerpt(entry.line.text)));
     }
     if (is_output) {
+      if (std::string release = note_on_release(entry.line.text); !release.empty())
+        note(std::move(release));
       unfinished_output_ += entry.line.is_blank() ? 0U : 1U;
       return shell_.results().take_output(entry.line.text);
     }
@@ -210,8 +218,14 @@ class PasteReader {
   Result<void> take_command(const ShellCommand& command, const TranscriptEntry& entry) {
     if (refusal_of_input(command))
       return fail(Errc::Syntax, "etcdctl sends nothing, because its standard input ends too early");
-    auto parsed = command.input ? with_input(*command.line, *command.input)
-                                : parse_command(*command.line, block_after(*command.line));
+    SourceLine line = *command.line;
+    if (!command.input && context_.place != InputPlace::Script &&
+        !assume_passwords(line, pasted_).empty())
+      note(
+          "a password that etcdctl asks for is the one of that user's login in the paste, or else "
+          "123");
+    auto parsed =
+        command.input ? with_input(line, *command.input) : parse_command(line, block_after(line));
     if (!parsed) return fail(parsed.error());
     if (context_.place != InputPlace::Script) {
       const auto notes = apply_prompt_rules(*parsed, shell_, context_);
@@ -231,7 +245,7 @@ class PasteReader {
     may_have_failed_ = may_have_failed_ || plain == nullptr || plain->row->name != "run";
     if (!command.prints_as_it_is())
       note("ignored the filters and redirections of output, which only `orrery console` applies");
-    out_.lines.push_back({script_line(parsed->body, *command.line, entry.line.text)});
+    out_.lines.push_back({script_line(parsed->body, line, entry.line.text)});
     return {};
   }
 
@@ -242,6 +256,7 @@ class PasteReader {
     return block.all();
   }
 
+  std::string_view pasted_;
   std::vector<SourceLine> lines_;
   std::size_t at_ = 0;
   Shell& shell_;

@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "base/strings/ascii.h"
+#include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "compat/release.h"
 #include "script/console/syntax/command_table.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/result_reference.h"
@@ -44,6 +46,12 @@ bool has_numbers_in_output(const Arguments& arguments) {
 
 bool is_client_log(std::string_view line) {
   return line.starts_with("{\"level\":");
+}
+
+bool asks_for_password(std::string_view line) {
+  line = trimmed(line);
+  return line == "Password:" || (line.ends_with(':') && (line.starts_with("Password of ") ||
+                                                         line.starts_with("Type password of ")));
 }
 
 // A command that is still running when it has printed this.
@@ -141,9 +149,12 @@ void PastedResults::take_command(CommandBody& command, bool shows_output) {
 }
 
 void PastedResults::take_output(std::string_view line) {
-  constexpr std::size_t kMostLines = 10'000;
+  constexpr std::size_t kMaxLines = 10'000;
   has_seen_output_ = has_seen_output_ || !trimmed(line).empty();
-  if (last_ && !is_client_log(line) && output_.size() < kMostLines) output_.emplace_back(line);
+  const bool is_prompt =
+      asks_for_password(line) && std::ranges::all_of(output_, &std::string::empty);
+  if (last_ && !is_client_log(line) && !is_prompt && output_.size() < kMaxLines)
+    output_.emplace_back(line);
 }
 
 void PastedResults::find_numbers(const std::string& output) {
@@ -215,6 +226,20 @@ std::string PastedResults::finish(ExampleHosts& machines, bool is_at_prompt) {
   last_.reset();
   output_.clear();
   return out;
+}
+
+std::string note_on_release(std::string_view output_line) {
+  constexpr std::string_view kLabel = "etcd Version: ";
+  if (!output_line.starts_with(kLabel)) return {};
+  const std::string_view version = trimmed(output_line.substr(kLabel.size()));
+  const auto named = server::find_release(text("v{}", version));
+  if (!named || !named->release.patch)
+    return text("the transcript is from etcd {}, which Orrery does not simulate",
+                version.substr(0, kExcerpt));
+  return text(
+      "the transcript is from etcd {}; for that release and its bugs, begin with `cluster 3 "
+      "--preset {}`",
+      version, server::word_of(named->release));
 }
 
 bool is_pasted_result(std::string_view line) {

@@ -45,6 +45,8 @@ class PastedResults {
   std::vector<std::string> output_;
 };
 
+// For the first line that `etcd --version` prints, a note that says how to get that release. Otherwise empty.
+std::string note_on_release(std::string_view output_line);
 bool is_pasted_result(std::string_view line);
 // Whether the simulator's output says the same, apart from IDs, revisions, times and the client's log.
 // With `only_outcome`, all that counts is whether it is an error.

@@ -58,11 +58,29 @@ Result<SourceLine> without_assignments(const SourceLine& line, Variables& variab
   return line.part(exports ? line.text.size() : scanner.offset());
 }
 
-Result<void> take_filter_stage(const PipelineStage& stage, const SourceLine& line,
+bool only_reformats(std::string_view program) {
+  constexpr auto kPrograms =
+      std::to_array<std::string_view>({"jq", "yq", "wc", "sort", "uniq", "sed", "tr", "egrep",
+                                       "column", "less", "more", "base64", "xxd", "hexdump"});
+  return is_filter(program) || std::ranges::contains(kPrograms, program);
+}
+
+// `set -eu`, as at the top of a script.
+bool sets_shell_options(const SourceLine& line) {
+  Scanner scanner(line);
+  scanner.take(kPrompt);
+  return scanner.take("set") && scanner.peek().starts_with('-') && !line.text.contains(';');
+}
+
+Result<void> take_filter_stage(const PipelineStage& stage, const SourceLine& line, bool is_skipped,
                                ShellCommand& command) {
   if (stage.refused) return fail(*stage.refused);
   if (stage.input)
     return fail_at(Scanner(line).place(), "a filter reads only from its pipe; remove the <<");
+  if (is_skipped && command.line && only_reformats(Scanner(line).peek())) {
+    command.filters.push_back(line);
+    return {};
+  }
   // Trying the filter finds its errors before the command has had any effect.
   auto passed = filtered(command.line ? "" : *command.input, line);
   if (!passed) return fail(passed.error());
@@ -213,6 +231,10 @@ Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
     out.notes.push_back(text("{} contains invisible characters", excerpt(looks.hidden)));
   }
   if (is_empty_line(line)) return out;
+  if (sets_shell_options(line)) {
+    out.notes.emplace_back("ignored `set`, so a command that fails does not stop the later ones");
+    return out;
+  }
   if (!is_for_shell(line) && !uses_variable(line)) {
     if (is_meant_literally(typed, looks)) line = typed;
     if (is_restore_for_real_member(line))
@@ -292,7 +314,7 @@ Result<void> Shell::take_stage(const PipelineStage& stage, ShellCommand& command
       expanded(stage.command, is_shells ? Quoting::Shell : Quoting::Language, variables_, members_);
   if (!line) return fail(line.error());
   command.output = stage.output;
-  if (filters) return take_filter_stage(stage, *line, command);
+  if (filters) return take_filter_stage(stage, *line, skips_filters_, command);
   if (auto taken = take_input(stage, command); !taken) return taken;
   if (is_text_source(first.peek())) return take_text_stage(stage, *line, command);
   const std::uint64_t clusters = etcd_lines_.clusters();

@@ -67,6 +67,9 @@ class Shell {
   // Sets $?. Without a status, a line that uses it is refused.
   void take_status(std::optional<int> exit_status);
 
+  // For a caller that applies no filters, and so need not refuse one that only reads its input.
+  void skip_filters(bool skips) { skips_filters_ = skips; }
+
   // What the transcripts at this prompt have shown of a real cluster.
   PastedResults& results() { return results_; }
   // See PastedResults::finish().
@@ -84,6 +87,7 @@ class Shell {
   Variables variables_;
   EtcdLines etcd_lines_;
   bool may_restart_ = false;  // the run has no steps, and the user has not configured its cluster
+  bool skips_filters_ = false;
   ExampleHosts machines_{0};
   std::uint32_t members_ = 0;
   PastedResults results_;

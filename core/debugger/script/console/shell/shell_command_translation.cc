@@ -15,6 +15,7 @@
 #include "script/console/syntax/parser.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
+#include "script/language/text/shell_commands.h"
 
 namespace orrery::script {
 
@@ -320,6 +321,18 @@ void take_members(const SourceLine& line, const std::vector<Written>& argv,
   out.lines.push_back({line.file, line.number, text("{} n{}", act, member)});
 }
 
+// `sudo systemctl stop etcd` and `docker restart etcd1` do not say which of the simulated members they mean.
+std::optional<std::string> instead_of_member_control(const std::vector<Written>& argv) {
+  if (argv.size() < 2) return std::nullopt;
+  if (argv[0].text == "sudo" && !runs_others(argv[1].text))
+    return instead_of_shell_command(argv[1].text);
+  const bool controls = std::ranges::any_of(argv, [](const Written& one) {
+    return one.text == "stop" || one.text == "kill" || one.text == "start" || one.text == "restart";
+  });
+  if (!controls) return std::nullopt;
+  return text("the members are no containers; {}", kInsteadOfKill);
+}
+
 constexpr std::string_view kLocalhost = "localhost";
 
 // A local address must belong to a member. Any other host is an example from the documentation.
@@ -392,6 +405,8 @@ Result<void> take_program(const SourceLine& line, const Variables& environment,
     return is_etcdctl(one.text) || (program == "etcdutl" && &one == &argv.front());
   });
   if (name == argv.end()) {
+    if (const auto instead = instead_of_member_control(argv))
+      return fail_at(line.place(0), *instead);
     return fail_at(line.place(0), text("a line that starts with `{}` must run etcdctl, but etcdctl "
                                        "does not appear in this line",
                                        program));

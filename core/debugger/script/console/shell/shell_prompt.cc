@@ -70,7 +70,9 @@ bool names_a_place(std::string_view head) {
 bool is_start_of_command(std::string_view head, std::string_view rest) {
   const std::string_view first = leading_word(head);
   if (first == "as" || first.starts_with('#') || find_command(first) != nullptr) return true;
-  if (first.contains('=') || head.find_first_of("\"'") != head.npos) return true;
+  // A prompt may end in "=>".
+  if (first.substr(0, head.size() - 1).contains('=') || head.find_first_of("\"'") != head.npos)
+    return true;
   if (first.contains('@') || !is_shell_command(first)) return false;
   // A folder may be named etcd.
   const bool is_folder = first == trimmed(head) && first.ends_with("etcd");

@@ -14,6 +14,9 @@
 
 namespace orrery::script {
 
+inline constexpr std::string_view kInsteadOfKill =
+    "`crash n1` stops a member, and `restart n1` starts it again";
+
 // For a shell keyword or utility such as `for` or `sleep`, says which command to use instead.
 inline std::optional<std::string> instead_of_shell_command(std::string_view name) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kInstead{{
@@ -22,7 +25,7 @@ inline std::optional<std::string> instead_of_shell_command(std::string_view name
       {"sleep", "`run 2s` advances virtual time"},
       {"if then else fi case",
        "`expect` checks a condition, and `when` injects a fault once a condition is true"},
-      {"kill killall pkill", "`crash n1` stops a member, and `restart n1` starts it again"},
+      {"kill killall pkill systemctl service reboot", kInsteadOfKill},
       {"iptables", "`partition n1` isolates a member, and `heal` reconnects it"},
   }};
   for (const auto& [names, instead] : kInstead) {

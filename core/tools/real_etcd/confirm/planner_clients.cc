@@ -143,6 +143,10 @@ Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_
   if (kind_of(command_->body) != MirrorKind::Call || rpc::method_of(begin.request) == nullptr) {
     return unmapped("this request is not supported");
   }
+  if (const auto* alarm =
+          nested_message<rpc::MaintenanceRequest, rpc::AlarmRequest>(&begin.request);
+      alarm != nullptr && alarm->member_id != NodeId(0))
+    return unmapped("real members have other IDs, so write `alarm disarm` without the member");
   if (!has_only_member_urls(begin.request)) {
     return unmapped(text(
         "each peer URL must be the URL that the simulator assigns to a member, such as {} for n4",

@@ -92,7 +92,9 @@ Result<client::ClientCommand> begin_del(const Arguments& arguments) {
 
 Result<std::vector<rpc::RequestOp>> requests_of(const std::vector<PlainCommand>& commands) {
   std::vector<rpc::RequestOp> out;
-  for (const PlainCommand& command : commands) {
+  for (PlainCommand command : commands) {
+    // The output format is the transaction's, so it must not keep a request from counting.
+    if (command.arguments.is_on("--count-only")) command.arguments.set("--write-out", "fields");
     const auto begun = command.row->begin(command.arguments);
     if (!begun) return fail(begun.error());
     visit(

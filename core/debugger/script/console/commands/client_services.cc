@@ -134,6 +134,10 @@ Result<client::ClientCommand> begin_member(const Arguments& arguments) {
 Result<client::ClientCommand> begin_alarm(const Arguments& arguments) {
   rpc::AlarmRequest request;
   if (arguments.has("disarm")) request.action = rpc::AlarmAction::Deactivate;
+  if (arguments.has("ID")) {
+    request.member_id = id_in(arguments);
+    request.alarm = arguments.has("nospace") ? rpc::AlarmType::NoSpace : rpc::AlarmType::Corrupt;
+  }
   return asks(MaintenanceRequest(request));
 }
 
@@ -273,8 +277,9 @@ constexpr std::array kServiceCommands{
                .begin = begin_member,
                .is_call = true},
     CommandRow{.name = "alarm",
-               .usage = "(list | disarm)",
-               .help = "lists or disarms the alarms",
+               .usage = "(list | disarm [ID (nospace | corrupt)])",
+               .help = "lists the alarms, or disarms them all. Unlike etcdctl, it can also disarm "
+                       "one alarm of one member",
                .example = "alarm list",
                .begin = begin_alarm,
                .is_call = true},

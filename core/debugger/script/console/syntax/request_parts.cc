@@ -26,8 +26,9 @@ std::optional<RequestPart> part_at(const CommandRow& row, std::string_view place
 
 Result<void> change_compare(rpc::Compare& compare, const PartChange& change) {
   const auto key = change(RequestPart::Text, std::string(compare.key.view()));
-  if (!key) return fail(key.error());
-  compare.key = Blob(*key);
+  const auto end = change(RequestPart::Text, std::string(compare.range_end.view()));
+  if (!key || !end) return fail((key ? end : key).error());
+  set_compared_keys(compare, *key, *end);
   const bool is_lease = compare.target == rpc::CompareTarget::Lease;
   const bool is_text = compare.target == rpc::CompareTarget::Value;
   std::string word(compare.value.view());

@@ -49,24 +49,29 @@ std::unexpected<Error> no_comparison(const TextPlace& place, const std::string& 
   return fail_at(place, R"(expected a comparison like value("key") = "text", found )" + found);
 }
 
-// Replaces the parenthesis with a space, so that the scanner's quoting rules apply to the key.
-SourceLine opened(const SourceLine& line, std::size_t open) {
-  SourceLine out = line;
-  out.text[open] = ' ';
-  std::size_t at = open;
-  while (at < out.text.size() && out.text[at] != ')') {
-    at = is_quote(out.text[at]) ? behind_quotes(out.text, at) : at + 1;
-  }
-  if (at < out.text.size()) out.text[at] = ' ';
-  return out;
+bool compares_prefix(const rpc::Compare& compare) {
+  return !compare.key.empty() && compare.range_end.view() == rpc::prefix_end(compare.key.view());
 }
 
-// Splits ("key") op "value" into words, without validating them.
-Result<std::array<Word, 3>> compare_tokens(const SourceLine& line, std::size_t open) {
-  const SourceLine plain = opened(line, open);
+// The end of the line if there is none.
+std::size_t closing_parenthesis(const std::string& line, std::size_t at) {
+  while (at < line.size() && line[at] != ')')
+    at = is_quote(line[at]) ? behind_quotes(line, at) : at + 1;
+  return std::min(at, line.size());
+}
+
+// Splits ("key" "end") op "value" into words, without validating them. The second is empty for a single key.
+Result<std::array<Word, 4>> compare_tokens(const SourceLine& line, std::size_t open) {
+  // Without the parentheses, the scanner's quoting rules apply to the keys.
+  SourceLine plain = line;
+  const std::size_t close = closing_parenthesis(line.text, open);
+  const bool is_closed = close < line.text.size();
+  plain.text[open] = ' ';
+  if (is_closed) plain.text[close] = ' ';
   Scanner scanner(plain, open);
-  std::array<Word, 3> out;
+  std::array<Word, 4> out;
   for (Word& word : out) {
+    if (&word == &out[1] && (!is_closed || scanner.at_end() || scanner.offset() > close)) continue;
     if (scanner.at_end()) return no_comparison(scanner.place(), scanner.found());
     auto read = scanner.word();
     if (!read) return fail(read.error());
@@ -84,9 +89,17 @@ Result<rpc::Compare> parse_compare(const SourceLine& line) {
   if (open == std::string::npos) return no_comparison(line.place(begin), excerpt(name));
   const auto words = compare_tokens(line, open);
   if (!words) return fail(words.error());
-  const auto& [key, op, value] = *words;
+  const auto& [key, end, op, value] = *words;
+  const bool is_flag = !end.quoted && end.text.starts_with('-');
+  if (is_flag && (end.text != "--prefix" || key.text.empty())) {
+    return fail_at(line.place(end.offset),
+                   text("expected the end of the range, or --prefix after a key that is not empty, "
+                        "found {}",
+                        excerpt(end.text)));
+  }
   rpc::Compare compare;
   compare.key = Blob(key.text);
+  compare.range_end = Blob(is_flag ? rpc::prefix_end(key.text) : end.text);
   const auto target =
       std::ranges::find(kTargets, name, &std::pair<std::string_view, rpc::CompareTarget>::first);
   if (target == kTargets.end()) {
@@ -166,12 +179,21 @@ Result<PlainCommand> parse_nested(const SourceLine& line, TxnLevel level) {
   return out;
 }
 
+// By itself, `get --count-only` needs a format that can print the count. A request in a transaction has no format.
+Result<Command> parse_counting(const SourceLine& line) {
+  if (!line.text.contains(" --count-only")) return fail(Errc::Syntax);
+  auto out = parse_command({line.file, line.number, line.text + " --write-out=fields"});
+  if (out) get<PlainCommand>(out->body).arguments.leave_out("--write-out");
+  return out;
+}
+
 Result<PlainCommand> parse_op(const SourceLine& line, TxnLevel level) {
   if (Scanner(line).peek() == "txn") return parse_nested(line, level);
   if (!may_be_op(line)) {
     return fail_at(Scanner(line).place(), "expected put, get, del or txn inside txn");
   }
-  auto command = parse_command(line);
+  const auto typed = parse_command(line);
+  auto command = typed ? typed : parse_counting(line).or_else([&](const Error&) { return typed; });
   if (!command) return fail(command.error());
   auto& op = get<PlainCommand>(command->body);
   if (says_how(op.arguments)) {
@@ -321,9 +343,18 @@ std::string to_text(const rpc::Compare& compare) {
   const std::string number = compare.target == rpc::CompareTarget::Lease
                                  ? text("{:x}", compare.number)
                                  : text("{}", compare.number);
-  return text("{}({}) {} {}", name_of(kTargets, compare.target), quoted(compare.key.view()),
+  std::string keys = quoted(compare.key.view());
+  if (!compare.range_end.empty())
+    keys += compares_prefix(compare) ? " --prefix" : " " + quoted(compare.range_end.view());
+  return text("{}({}) {} {}", name_of(kTargets, compare.target), keys,
               name_of(kResults, compare.result),
               is_value ? quoted(compare.value.view()) : quoted(number));
+}
+
+void set_compared_keys(rpc::Compare& compare, const std::string& key,
+                       const std::string& range_end) {
+  compare.range_end = Blob(compares_prefix(compare) ? rpc::prefix_end(key) : range_end);
+  compare.key = Blob(key);
 }
 
 std::string to_text(const TxnParts& parts) {

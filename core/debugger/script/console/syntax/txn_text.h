@@ -36,7 +36,9 @@ std::size_t section_behind(std::size_t section, const SourceLine& line);
 Result<TxnParts> parse_txn(const Arguments& arguments);
 // Formats the one-line form, without the leading "txn if".
 std::string to_text(const TxnParts& parts);
-// value("k") = "v"
+// value("k") = "v", or for a range of keys value("a" "b") = "v" and value("k" --prefix) = "v"
 std::string to_text(const rpc::Compare& compare);
+// The comparison of a prefix stays one, whatever `range_end` is.
+void set_compared_keys(rpc::Compare& compare, const std::string& key, const std::string& range_end);
 
 }  // namespace orrery::script

@@ -1,6 +1,8 @@
 #include "gui/session/scenario_panels.h"
 
 #include <algorithm>
+#include <memory>
+#include <utility>
 
 #include "base/strings/ascii.h"
 #include "base/strings/split.h"
@@ -8,6 +10,8 @@
 #include "gui/session/controller.h"
 #include "gui/session/violation_actions.h"
 #include "script/scenario/pasted_lines.h"
+#include "script/scenario/recording/recording.h"
+#include "script/scenario/recording_lines.h"
 #include "search/outcomes/goal.h"
 #include "why/question/link.h"
 
@@ -15,6 +19,35 @@ namespace orrery::gui {
 namespace {
 
 constexpr std::size_t kStepsWitnessedAtOnce = 2'000;  // units: steps
+
+// Opens the calls of the run's real clients as the lines of a run beside it.
+Result<void> open_recorded_lines(Controller& host) {
+  auto lines = std::make_unique<course::FileSession>();
+  lines->interpreter().adopt(sim::Timeline(host.timeline()));
+  Result<std::string> verdict;
+  host.work("Turning the calls into lines.", [&](const ProgressCallback& progress) {
+    verdict = scenario::convert_recording(lines->scenario(), lines->interpreter(), progress);
+  });
+  if (!verdict) return fail(verdict.error());
+  host.switcher().begin({.origin = {.name = "Lines of " + host.switcher().current_run().name},
+                         .run = std::move(lines),
+                         .shows_scenario = true});
+  host.transcript().note(*verdict);
+  return {};
+}
+
+// Returns false if the run is a recording and stays one.
+bool leave_recording(Controller& host) {
+  if (!scenario::is_recording(host.timeline())) return true;
+  const Result<void> opened = open_recorded_lines(host);
+  return opened || host.transcript().refuse(explain::as_sentence(opened.error().detail));
+}
+
+// These work only on lines, so a recording becomes lines first.
+bool needs_lines(const PanelAction& action) {
+  if (action.panel == kOutcomesPanel) return action.verb == "open";
+  return action.verb == "convert";
+}
 
 void crash_in_compaction(Controller& run, const PanelAction& action) {
   crash_after_batch(run, static_cast<std::uint32_t>(action.number("member").value_or(0)),
@@ -180,6 +213,8 @@ void ScenarioPanels::apply(std::string_view action) {
   if (!is_scenario_action(parsed) || host_.is_busy()) return;
   if (parsed.verb == "crash") return crash_in_compaction(host_, parsed);
   if (!is_offered()) return;
+  if (needs_lines(parsed) && !leave_recording(host_)) return;
+  if (parsed.verb == "convert") return;
   if (parsed.verb == "prompt") return prepare_for(parsed.text);
   if (parsed.verb == "shrink") return shrink();
   if (action == kOpenFormAction) return prepare_for_form();

@@ -5,6 +5,7 @@
 
 #include "gui/scene/why/why_model.h"
 #include "gui/session/controller.h"
+#include "gui/session/scenario_panels.h"
 #include "script/console/syntax/script.h"
 #include "search/fuzz/scenario_shrink.h"
 
@@ -50,6 +51,7 @@ Result<void> expect_harm_in(course::FileSession& session, const ProgressCallback
 
 Result<void> open_shrunk_run(Controller& host) {
   if (host.is_busy()) return LongWork::refusal();
+  host.scenario_panels().apply("scenario convert");
   course::FileSession& session = host.session();
   Result<fuzz::ShrunkScenario> shrunk;
   host.work("Shrinking the run.", [&](const ProgressCallback& progress) {

@@ -92,7 +92,7 @@ def recorded_run(_orrery, release, folder):
 def converted_run(orrery, release, folder):
     """The lines of a recording, after they have been edited and saved as a script."""
     lines, _ = recorded_run(orrery, release, folder)
-    orrery("console", typed="\n".join([*lines, "scenario convert", "scenario insert 3 run 1s", "save lines.crank"]) + "\n")
+    orrery("console", typed="\n".join([*lines, "scenario insert 3 run 1s", "save lines.crank"]) + "\n")
     assert (folder / "lines.crank").stat().st_mode & 0o077 == 0
     return ["load lines.crank"], [PASSWORD, REAL, ASIDE]
 

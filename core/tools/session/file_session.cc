@@ -143,25 +143,33 @@ bool is_result(const script::Outcome& outcome, const script::Command& command,
           run.progress_callback().lasts(0, 0));
 }
 
+// A recording that is in a file loses nothing if its lines take its place. requires: the run was loaded from a file
+bool may_become_lines(const script::Interpreter& run) {
+  return run.timeline().branches().size() == 1 && run.marks().all().empty() &&
+         !run.live().branch() && scenario::is_recording(run.timeline());
+}
+
 // A brief answer has no room for them.
-void add_caveats(const scenario::EditableScenario& lines, const explain::ScenarioReplays* replays,
-                 std::size_t position, script::Outcome& outcome) {
+void add_caveats(const FileSession& session, bool is_from_file,
+                 const explain::ScenarioReplays* replays, std::size_t position,
+                 script::Outcome& outcome) {
   std::vector<std::string> caveats;
   if (replays != nullptr) caveats = replays->caveats(position);
-  if (lines.refusal() == scenario::kRealClientsRefusal) caveats.push_back(lines.refusal());
+  if (session.scenario().refusal() == scenario::kRealClientsRefusal) {
+    caveats.emplace_back(is_from_file && may_become_lines(session.interpreter())
+                             ? "Real clients took part in this run. `scenario` turns their calls "
+                               "into lines, which can be edited and tested."
+                             : scenario::kRealClientsRefusal);
+  }
   for (const std::string& one : caveats) {
     if (!script::output_of(outcome).contains(one))
       outcome.add(script::Piece::Kind::Note, one + "\n");
   }
 }
 
-// A recording that is in a file loses nothing if its lines take its place.
-Result<void> convert_if_needed(FileSession& session, const script::PlainCommand& command,
-                               script::Outcome& outcome) {
+Result<void> convert_if_needed(FileSession& session, script::Outcome& outcome) {
   script::Interpreter& run = session.interpreter();
-  if (command.arguments.has("convert") || run.timeline().branches().size() > 1 ||
-      !run.marks().all().empty() || run.live().branch() || !scenario::is_recording(run.timeline()))
-    return {};
+  if (!may_become_lines(run)) return {};
   return scenario::convert_recording(session.scenario(), run, run.progress_callback())
       .transform([&](const std::string& verdict) {
         outcome.add(
@@ -175,8 +183,7 @@ Result<void> answer_about(FileSession& session, const ProgressCallback& listener
                           script::Outcome& outcome, bool is_from_file) {
   const auto command = get<script::AskScenario>(std::exchange(outcome.demand, {})).command;
   if (command.row->name == "why") return run_why_report(session, command.arguments, outcome);
-  if (auto done = is_from_file ? convert_if_needed(session, command, outcome) : Result<void>();
-      !done)
+  if (auto done = is_from_file ? convert_if_needed(session, outcome) : Result<void>(); !done)
     return done;
   scenario::EditableScenario& lines = session.scenario();
   script::Interpreter& run = session.interpreter();
@@ -351,12 +358,12 @@ script::Outcome FileSession::carry_out(const script::Command& command, std::stri
   if (replays && interpreter_.timeline().branch() != played.branch)
     scenario::keep_replayed_lines(*replays, scenario(), interpreter_);
   script::Outcome outcome = std::move(played.outcome);
+  const bool is_from_file = viewed_timeline_ != 0 && viewed_timeline_ == interpreter_.timelines();
   if (is_command(command.body, {"why", "without"}) && !outcome.error)
-    add_caveats(scenario(), replays.get(), played.position, outcome);
+    add_caveats(*this, is_from_file, replays.get(), played.position, outcome);
   if (played.is_nested || is_command(command.body, {"mark"}))
     scenario().place_new_marks(interpreter_, outcome);
   const std::vector<script::Piece> own = outcome.pieces;
-  const bool is_from_file = viewed_timeline_ != 0 && viewed_timeline_ == interpreter_.timelines();
   const auto done = holds_alternative<script::AskScenario>(outcome.demand)
                         ? answer_about(*this, progress_callback_, outcome, is_from_file)
                         : do_demand(outcome, command.place);

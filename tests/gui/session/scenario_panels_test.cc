@@ -226,6 +226,20 @@ TEST_F(ScenarioPanelsTest, TheCallsOfRealClientsBecomeTheLinesOfANewRun) {
   EXPECT_TRUE(panels().lines_model().is_editable);
 }
 
+TEST_F(ScenarioPanelsTest, TheMapAndShrinkTurnARecordingIntoLinesByThemselves) {
+  on.type("cluster 3 --latency=none|settle|crash n2|crash n3");
+  on.type("perform c101 guest 1 n1 ask /etcdserverpb.KV/Put CgFhEgEx|run 9s");
+  const RunId recording = on.document().id;
+  apply("outcomes open");
+  EXPECT_NE(on.document().id, recording);
+  EXPECT_THAT(panels().map_model().rows, ::testing::Not(::testing::IsEmpty()));
+
+  ASSERT_TRUE(on.switcher().switch_run(recording));
+  apply("scenario shrink");
+  EXPECT_THAT(on.document().origin.name, ::testing::StartsWith("Shrunk"));
+  EXPECT_THAT(texts(), ::testing::Contains(HasSubstr("--recorded")));
+}
+
 TEST_F(ScenarioPanelsTest, TheConsoleReadsAPasteAsThePanelDoes) {
   const std::string paste = "root@n1:~# K=job\nroot@n1:~# etcdctl get \\\n> $K\njob\ndel a";
   on.type("cluster 3|settle");

@@ -52,6 +52,15 @@ std::string bug_flags(const std::vector<BugSet>& members) {
          (common.empty() ? "" : " --bug " + server::to_text(common));
 }
 
+// A list of bugs says that the script is about those bugs, and `--preset` only that it is about the release.
+bool has_bugs_of_release(const sim::WorldConfig& config) {
+  if (!config.patch || config.bugs.empty() || config.settings.model() != server::kServerModel)
+    return false;
+  const auto preset = binaries_of("", server::word_of(config.release()), "", config.members, true,
+                                  server::kServerModel);
+  return preset && preset->release == config.release() && preset->bugs == config.bugs;
+}
+
 }  // namespace
 
 ExactFlag exact_flag_in(const Arguments& arguments) {
@@ -90,10 +99,11 @@ server::ServerFlags without_latency_flag(server::ServerFlags flags) {
 }
 
 std::string cluster_line(const sim::WorldConfig& config) {
-  std::string out = text("cluster {} --seed {} --as {}", config.members, config.seed,
-                         server::word_of(config.release()));
+  const bool is_preset = has_bugs_of_release(config);
+  std::string out = text("cluster {} --seed {} --{} {}", config.members, config.seed,
+                         is_preset ? "preset" : "as", server::word_of(config.release()));
   if (config.patch && has_earlier_meaning(config)) out += " --exact";
-  out += bug_flags(config.bugs);
+  if (!is_preset) out += bug_flags(config.bugs);
   if (!config.omitted_rules.empty()) {
     out += " --without " + server::omitted_rules_text(config.omitted_rules);
   }

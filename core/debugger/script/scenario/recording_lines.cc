@@ -21,6 +21,8 @@
 namespace orrery::scenario {
 namespace {
 
+// The comment stays above the lines when the user changes them.
+constexpr std::string_view kVerdictOpening = "Before any edit, these lines give";
 constexpr std::string_view kDiffersMark = "# differs";
 constexpr std::string_view kLeftOutMark = "# left out";
 // A request that changes nothing can be missing without harm to the others.
@@ -331,9 +333,10 @@ std::string verdict_on(const WrittenLines& written) {
   const std::string all = count_text(written.results, "recorded result");
   const std::size_t missed = std::min(written.differing + written.left_out, written.results);
   if (missed == 0)
-    return text("These lines give every result of the recording, which has {}.", written.results);
-  return text("These lines give {} of {}. A comment marks each line that differs or is left out.",
-              written.results - missed, all);
+    return text("{} every result of the recording, which has {}.", kVerdictOpening,
+                written.results);
+  return text("{} {} of {}. A comment marks each line that differs or is left out.",
+              kVerdictOpening, written.results - missed, all);
 }
 
 Result<WrittenLines> lines_of_recording(const sim::Timeline& timeline,
@@ -358,11 +361,6 @@ Result<WrittenLines> lines_of_recording(const sim::Timeline& timeline,
 
 Result<std::string> convert_recording(EditableScenario& scenario, script::Interpreter& run,
                                       const ProgressCallback& progress) {
-  if (!is_recording(run.timeline())) {
-    return fail(Errc::InvalidState,
-                "expected a run with real clients, and without disks or members from outside the "
-                "simulator, such as `orrery serve --record FILE` makes");
-  }
   auto written = lines_of_recording(run.timeline(), progress);
   if (!written && written.error().code == Errc::Budget)
     return fail(Errc::Budget, "turning the recording into lines was stopped");
@@ -383,6 +381,11 @@ std::string_view mark_of_difference(std::string_view line) {
   const std::string_view mark = line.substr(0, line.find(':'));
   if (mark == kDiffersMark) return kDiffersMark;
   return mark == kLeftOutMark ? kLeftOutMark : std::string_view();
+}
+
+bool is_comment_on_recording(const UserLine& line) {
+  return line.text.starts_with(text("# {}", kVerdictOpening)) ||
+         line.text.starts_with(kLeftOutReadMark) || !mark_of_difference(line.text).empty();
 }
 
 std::vector<std::string> caveats_of(const UserLines& lines, std::size_t step) {

@@ -5,6 +5,8 @@
 #include "base/strings/plural.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/syntax/parser.h"
+#include "script/requests/recorded_requests.h"
 #include "script/scenario/pasted_lines.h"
 #include "script/scenario/recording_lines.h"
 
@@ -46,6 +48,15 @@ Result<UserLines> with_offered_lines(const EditableScenario& scenario) {
   return lines;
 }
 
+// A request that is typed in the place of a real client's most likely has that client's keys.
+void mark_as_recorded(UserLine& line) {
+  auto command = command_of(line);
+  auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+  if (plain == nullptr || !plain->row->is_call || line.text.contains(" --recorded")) return;
+  plain->arguments.set("--recorded", "true");
+  line.text = script::to_text(command->body);
+}
+
 Result<UserLines> edited_lines(const EditableScenario& scenario, const script::Arguments& arguments,
                                script::Outcome& outcome) {
   UserLines lines = scenario.lines();
@@ -59,7 +70,10 @@ Result<UserLines> edited_lines(const EditableScenario& scenario, const script::A
                    : UserLines();
   if (!added) return added;
   if (arguments.has("move")) added->push_back(*(lines.begin() + *at));
-  if (arguments.has("edit")) added->front().id = (lines.begin() + *at)->id;
+  if (arguments.has("edit")) {
+    added->front().id = (lines.begin() + *at)->id;
+    if (script::is_recorded_line((lines.begin() + *at)->text)) mark_as_recorded(added->front());
+  }
   if (!arguments.has("insert")) lines.erase(lines.begin() + *at);
   // A pasted script brings its own cluster.
   if (arguments.has("insert") && lines.size() == 1 &&
@@ -71,7 +85,6 @@ Result<UserLines> edited_lines(const EditableScenario& scenario, const script::A
 
 Result<std::string> change_lines(EditableScenario& scenario, script::Interpreter& run,
                                  const script::Arguments& arguments, script::Outcome& outcome) {
-  if (arguments.has("convert")) return convert_recording(scenario, run, run.progress_callback());
   if (arguments.has("undo")) return scenario.undo(run, run.progress_callback());
   if (arguments.has("redo")) return scenario.redo(run, run.progress_callback());
   return edited_lines(scenario, arguments, outcome).and_then([&](UserLines lines) {
@@ -131,7 +144,7 @@ Result<void> run_scenario_command(EditableScenario& scenario, script::Interprete
   if (!remark) return fail(remark.error());
   if (auto done = catch_up(scenario, run); !done) return done;
   outcome.add(script::Piece::Kind::Output, listing(scenario, run), script::Piece::Wording::Free);
-  if (changes && !arguments.has("undo") && !arguments.has("convert")) {
+  if (changes && !arguments.has("undo")) {
     const std::size_t changed = changed_results(scenario, run);
     note(text("{} changed", count_text(changed, "result")));
     if (changed > 0 && has_recorded_requests(scenario.lines()))

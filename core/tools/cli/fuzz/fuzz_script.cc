@@ -19,6 +19,7 @@
 #include "platform/usable_cores.h"
 #include "platform/worker_pool.h"
 #include "script/scenario/line_list.h"
+#include "script/scenario/recording_lines.h"
 #include "script/scenario/script_lines.h"
 #include "search/outcomes/find_report.h"
 #include "session/file_session.h"
@@ -163,6 +164,7 @@ Result<std::vector<FoundScript>> saved_scripts(const FuzzCommand& command,
   const std::string name = command.script.substr(platform::folder_of(command.script).size());
   const std::string stem = text("{}-found{}", name.substr(0, name.rfind('.')),
                                 shard.of == 1 ? "" : text("-{}", shard.no));
+  const bool has_real_data = scenario::has_recorded_requests(run.search().baseline().lines());
   std::vector<FoundScript> scripts;
   for (const outcomes::Find& find : run.finds()) {
     const std::string letter =
@@ -172,7 +174,7 @@ Result<std::vector<FoundScript>> saved_scripts(const FuzzCommand& command,
     if (command.save.empty()) continue;
     const auto written =
         platform::OutputFolder::named(command.save).and_then([&](const auto& found) {
-          return found.add(stem + letter + ".crank", one.text);
+          return found.add(stem + letter + ".crank", one.text, {.is_private = has_real_data});
         });
     if (!written) return fail(written.error());
     one.file = *written;

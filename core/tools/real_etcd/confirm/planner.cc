@@ -13,6 +13,7 @@
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/command_tokens.h"
 #include "script/requests/client_submission.h"
+#include "script/requests/recorded_requests.h"
 
 namespace orrery::real_etcd {
 namespace {
@@ -25,6 +26,12 @@ bool is_armed_crash(const script::PlainCommand& command) {
 bool performs_actions(const script::CommandRow& row) {
   // Real etcd cannot leave out a safety rule.
   return (row.actions != nullptr && row.name != "rule") || row.name == "perform";
+}
+
+rpc::WatchResponse cancellation() {
+  rpc::WatchResponse out;
+  out.canceled = true;
+  return out;
 }
 
 }  // namespace
@@ -59,12 +66,18 @@ ConfirmPlan Planner::finish() {
     net::Lines& lines = plan_.model["watch " + name];
     const client::Watch* watch = script::find_watch(world(), name).watch;
     if (watch == nullptr) continue;
+    bool has_ending = false;
     for (const rpc::WatchResponse& one : watch->responses) {
       add_watch_response(lines, one);
+      has_ending = has_ending || one.canceled;
       if (one.cancel_reason != wire_text(Errc::NoLeader)) continue;
       plan_.approximated.push_back(
           text("{} ends when its member has no leader, but the real watch stays open", name));
     }
+    // `cancel --kill` gets no response, but the cancellation that stands for it on real etcd does.
+    if (!has_ending && watch->state == client::Watch::State::Canceled &&
+        script::is_recorded_line(watch->line))
+      add_watch_response(lines, cancellation());
   }
   for (const std::string& name : sessions_) {
     const auto holds = script::WorldTerms(world())("holds", {script::Value(name)});

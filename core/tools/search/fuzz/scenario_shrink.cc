@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "script/language/text/scanner.h"
 #include "script/scenario/exact_replay.h"
+#include "script/scenario/recording_lines.h"
 #include "script/scenario/scenario_command.h"
 #include "search/fuzz/client_harm.h"
 #include "search/fuzz/delta_debugging.h"
@@ -134,6 +135,10 @@ class ScenarioShrinker {
     }
     if (!play(lines, played.lines.size(), played) || played.cost() >= best_.cost() ||
         !has_harm(played.lines, played.end(), harm_))
+      return false;
+    // The user's own lines may have the real keys too, and only a recorded request marks the run as having any.
+    if (scenario::has_recorded_requests(best_.lines) &&
+        !scenario::has_recorded_requests(played.lines))
       return false;
     best_ = std::move(played);
     return true;
@@ -322,8 +327,11 @@ Result<void> run_shrink_command(scenario::EditableScenario& scenario, script::In
       position_named_in(arguments, without_asides(scenario.lines()), run)
           .and_then([&](std::size_t at) { return shrink_scenario(scenario, run, at, progress); });
   if (!shrunk) return fail(shrunk.error());
+  UserLines commented = scenario.lines();
+  if (shrunk->lines.size() < without_asides(commented).size())
+    std::erase_if(commented, scenario::is_comment_on_recording);
   // The shortest lines so far are kept after Ctrl-C too, and playing them once more takes no longer than one trial.
-  const auto remark = scenario.edit(run, with_asides(shrunk->lines, scenario.lines()), {});
+  const auto remark = scenario.edit(run, with_asides(shrunk->lines, commented), {});
   if (!remark) return fail(remark.error());
   if (scenario::catch_up(scenario, run))
     outcome.add(script::Piece::Kind::Output, listing(scenario, run), script::Piece::Wording::Free);

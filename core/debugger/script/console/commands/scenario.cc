@@ -43,11 +43,11 @@ constexpr std::array kScenarioCommands{
         .traits = {Trait::Searches, Trait::Branches},
         .usage =
             "[edit LINE TEXT | insert LINE TEXT | move LINE LINE | delete LINE | undo | redo | "
-            "replay | convert | shrink [LINE]]",
+            "replay | shrink [LINE]]",
         .help = "lists the lines of this run with their results, or changes one and plays "
                 "the later lines again. After an action in the past, `replay` adds the "
-                "lines that came later. `convert` starts a new run from the calls of real clients. "
-                "`shrink` leaves only the lines that a violation or the bad result of LINE needs",
+                "lines that came later. `shrink` leaves only the lines that a violation or the bad "
+                "result of LINE needs. A loaded recording of real clients first becomes lines",
         .example = "scenario insert 3 crash leader for 2s",
         .act = ask_scenario},
     CommandRow{.name = "outcomes",

@@ -95,14 +95,20 @@ class RecordingReader {
     add({.kind = RecordingEventKind::Line, .line = std::move(spelled.line)});
   }
 
+  // Kubernetes, for one, sends certificates to a cluster that has no users.
+  bool checks_users() const {
+    const server::VolatileState* furthest = sim::find_furthest(world_);
+    return furthest != nullptr && furthest->auth.enabled();
+  }
+
   std::size_t send(RecordedAttempt attempt, const std::string& token) {
     attempt.sent = world_.now();
     if (const auto user = users_.find(token); user != users_.end()) {
       if (attempt.user.empty()) attempt.user = user->second;
-    } else if (auth::name_in_certificate_word(token)) {
-      attempt.left_out = "its user was named by a certificate, and a line needs a password";
-    } else if (!token.empty() && attempt.user.empty()) {
-      attempt.left_out = "the recording has no login for its token";
+    } else if (!token.empty() && attempt.user.empty() && checks_users()) {
+      attempt.left_out = auth::name_in_certificate_word(token)
+                             ? "its user was named by a certificate, and a line needs a password"
+                             : "the recording has no login for its token";
     }
     out_.attempts.push_back(std::move(attempt));
     add({.kind = RecordingEventKind::Send, .attempt = out_.attempts.size() - 1});

@@ -96,7 +96,6 @@ class RequestSpeller {
 
   std::string of(const rpc::RangeRequest& get) {
     constexpr std::array kTargets{"KEY", "VERSION", "CREATE", "MODIFY", "VALUE"};
-    if (get.count_only && depth_ > 0) return refuse("its transaction only counts keys");
     std::string out = "get " + range(get.key, get.range_end) + revision("--rev", get.revision, 0);
     if (get.limit != 0) out += text(" --limit={}", get.limit);
     if (get.sort_target != rpc::SortTarget::Key)
@@ -111,7 +110,7 @@ class RequestSpeller {
     out += revision("--max-create-rev", get.max_create_revision, -1);
     return out + flag_if(get.serializable, "--consistency=s") +
            flag_if(get.keys_only && !get.count_only, "--keys-only") +
-           flag_if(get.count_only, "--count-only -w fields");
+           flag_if(get.count_only, depth_ > 0 ? "--count-only" : "--count-only -w fields");
   }
 
   std::string of(const rpc::DeleteRangeRequest& del) const {
@@ -120,13 +119,13 @@ class RequestSpeller {
 
   std::string of(rpc::Compare compare) {
     using Target = rpc::CompareTarget;
-    if (!compare.range_end.empty()) return refuse("its transaction compares a range of keys");
     std::string value = ids_.with_references(compare.value.view());
     if (compare.target == Target::Lease) value = lease(LeaseId(compare.number));
     if (compare.target == Target::Version) value.clear();
     if (compare.target == Target::Mod || compare.target == Target::Create)
       value = origins_.of_compare(attempt_, compare);
-    compare.key = Blob(ids_.with_references(compare.key.view()));
+    script::set_compared_keys(compare, ids_.with_references(compare.key.view()),
+                              ids_.with_references(compare.range_end.view()));
     compare.value = Blob(value);
     return script::to_text(compare);
   }
@@ -264,7 +263,11 @@ class RequestSpeller {
   }
   std::string of(const rpc::AlarmRequest& alarm) {
     if (alarm.action == rpc::AlarmAction::Get) return "alarm list";
-    return refuse("no command raises or disarms a single alarm");
+    if (alarm.action != rpc::AlarmAction::Deactivate) return refuse("no line raises an alarm");
+    if (alarm.alarm != rpc::AlarmType::NoSpace && alarm.alarm != rpc::AlarmType::Corrupt)
+      return refuse("it names no alarm");
+    return text("alarm disarm {} {}", member(alarm.member_id),
+                alarm.alarm == rpc::AlarmType::NoSpace ? "nospace" : "corrupt");
   }
   static std::string of(const rpc::DowngradeRequest& request) {
     if (request.action == rpc::DowngradeAction::Cancel) return "downgrade cancel";

@@ -1,8 +1,10 @@
 #include "gui/session/line_wording.h"
 
 #include "base/strings/plural.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "narration/key_and_entry_format.h"
+#include "script/console/shell/pasted_results.h"
 #include "script/console/syntax/parser.h"
 #include "script/requests/password_hashing.h"
 #include "search/outcomes/fault_kinds.h"
@@ -54,6 +56,18 @@ std::string mark_words(const scenario::UserLine& line) {
   return text("Mark{}: {}", mark.lost.empty() ? "" : ", no longer happens", mark.label());
 }
 
+// A row has no line breaks.
+std::string pasted_words(const scenario::UserLine& line) {
+  const auto command = command_of(line);
+  const script::Arguments* check =
+      command ? script::arguments_of(command->body, "expect") : nullptr;
+  if (check == nullptr) return {};
+  const std::string output = check->text("VALUE");
+  std::vector<std::string> lines;
+  for (const std::string_view one : split_fields(output, "\t\r\n")) lines.emplace_back(one);
+  return "Pasted: " + (lines.empty() ? "no output" : joined(lines, " / "));
+}
+
 }  // namespace
 
 std::string fired_fault_words(const scenario::UserLine& line, sim::Timeline timeline,
@@ -82,6 +96,8 @@ LineWording::Words LineWording::of(const scenario::UserLine& line,
     sentence = wait_words(line);
   } else if (line.kind == scenario::UserLine::Kind::Mark) {
     sentence = mark_words(line);
+  } else if (script::is_pasted_result(line.text)) {
+    sentence = pasted_words(line);
   }
   if (sentence.empty()) return {.text = script::with_dotted_passwords(line.text)};
   return {.text = sentence, .is_sentence = true};

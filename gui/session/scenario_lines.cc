@@ -19,6 +19,7 @@
 #include "script/requests/password_hashing.h"
 #include "script/scenario/pasted_lines.h"
 #include "script/scenario/recording_lines.h"
+#include "why/question/link.h"
 
 namespace orrery::gui {
 namespace {
@@ -30,6 +31,11 @@ constexpr std::size_t kStepsSpelledUnasked = 20'000;  // units: steps
 std::string replaced_result(const std::optional<std::string>& earlier) {
   if (!earlier) return {};
   return earlier->empty() ? "no result" : *earlier;
+}
+
+std::string as_sentences(std::vector<std::string> notes) {
+  for (std::string& note : notes) note = explain::as_sentence(note);
+  return joined(notes, " ");
 }
 
 }  // namespace
@@ -130,7 +136,10 @@ void ScenarioLinesPanel::read_row(std::size_t index, scene::ScenarioRow& row,
   }
   const scenario::UserLine& line = scenario().lines()[index];
   const scenario::LineResult result = result_of(line, run.seen);
-  const LineWording::Words words = wording_.of(line, run.seen, host_.timeline());
+  LineWording::Words words = wording_.of(line, run.seen, host_.timeline());
+  // All that a server has recorded is one entry, which is no command.
+  if (model_.is_recording && !line.is_aside() && !command_of(line))
+    words = {.text = "The calls of real clients, and any faults", .is_sentence = true};
   // The sentence of a fault already says when it struck, though not whom `leader` meant.
   const bool repeats_words =
       words.is_sentence && row.is_waiting && !result.is_bad && !line.text.contains("leader");
@@ -191,7 +200,7 @@ void ScenarioLinesPanel::list_lines() {
 void ScenarioLinesPanel::apply(const PanelAction& action) {
   const std::string& verb = action.verb;
   if (const auto top = action.number("top")) model_.top = *top - 1;
-  if (verb == "undo" || verb == "redo" || verb == "replay" || verb == "convert") {
+  if (verb == "undo" || verb == "redo" || verb == "replay") {
     if (run_edit("scenario " + verb) && verb == "undo")
       host_.transcript().note("The last edit is undone.");
   } else if (verb == "cancel") {
@@ -347,7 +356,7 @@ void ScenarioLinesPanel::fix_draft(std::size_t index, std::string_view typed) {
       return;
     }
     select(replaces && at < model_.rows.size() ? model_.rows[at].id : 0);
-    if (!left_out.empty()) model_.notice = left_out;
+    if (!left_out.empty()) model_.notice = as_sentences(paste.notes);
   }
   model_.draft.reset();
 }

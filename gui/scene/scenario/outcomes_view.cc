@@ -284,6 +284,7 @@ void add_finds(TextFlow& flow, const OutcomesModel& model) {
   flow.new_line(6);
   flow.button("Keep", "scenario keep", true);
   flow.button("Discard", "scenario discard", false);
+  flow.new_line(4);
   flow.say(with_quotes(find.changes), Color::Bad);
   for (const std::string& part : {find.why, find.window, find.sign}) {
     flow.say(with_quotes(part), Color::Text);

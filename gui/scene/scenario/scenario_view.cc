@@ -7,6 +7,7 @@
 #include "gui/scene/base/scroll_list.h"
 #include "gui/scene/scenario/scenario_views.h"
 #include "gui/scene/scenario/text_flow.h"
+#include "gui/scene/why/why_model.h"
 
 namespace orrery::scene {
 namespace {
@@ -254,7 +255,8 @@ TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const C
   flow.new_line(5);
   if (model.is_outdated)
     flow.say("Reading the new steps. These lines are out of date.", Color::Text);
-  flow.say(model.notice, model.is_editable ? Color::Bad : Color::Muted);
+  // Without a draft, most notices only say how a paste was read.
+  flow.say(with_quotes(model.notice), model.draft ? Color::Bad : Color::Text);
   flow.new_line();
   if (model.is_recording) {
     flow.button("Turn their calls into lines", "scenario convert", true);
@@ -274,7 +276,8 @@ TextFlow scenario_footer(const ScenarioModel& model, const Scene& scene, const C
   if (model.tried) {
     flow.button("Keep", "scenario keep", true);
     flow.button("Discard", "scenario discard", false);
-    flow.words("the fault of line " + model.rows[*model.tried].label, Color::Muted);
+    const ScenarioRow& tried = model.rows[*model.tried];
+    flow.words((tried.is_fault ? "the fault of line " : "line ") + tried.label, Color::Muted);
     flow.new_line(5);
   }
   add_line_tools(flow, model);

@@ -116,5 +116,26 @@ TEST_F(ReleaseJourney, AWatchOf3516MissesADeleteAndStillDoesAfterShrink) {
   EXPECT_THAT(banner(), HasSubstr("WatchResumable"));
 }
 
+TEST_F(ReleaseJourney, OneClickExplainsAPastedTranscript) {
+  begin_with({{"release", "3.5.5"}});
+  session().scenario_panels().apply(
+      "scenario paste $ etcd --version\netcd Version: 3.5.5\n"
+      "$ etcdctl lease grant 10\nlease 3c1d8a20be4f7705 granted with TTL(10s)\n"
+      "$ etcdctl put door open --lease=3c1d8a20be4f7705\n"
+      "Error: etcdserver: requested lease not found");
+  wait_for_lines();
+  keep_picture();
+  EXPECT_THAT(items("scenario"),
+              HasSubstr("Pasted: Error: etcdserver: requested lease not found: differs"));
+
+  press_in("scenario", "every pasted result");
+  wait_for_lines();
+  ++actions_;
+  keep_picture();
+
+  EXPECT_THAT(script(), HasSubstr("run 13s"));
+  EXPECT_FALSE(session().scenario_panels().lines_model().differs_from_paste);
+}
+
 }  // namespace
 }  // namespace orrery::gui

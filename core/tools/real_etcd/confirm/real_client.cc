@@ -70,8 +70,11 @@ CallReply RealClient::call_member(std::uint32_t member, const rpc::Request& requ
     reply = cluster_.exchange(member, login_, request, model);
     return reply.code != kGrpcDeadlineExceeded;
   });
-  return !has_ended || is_late(reply, deadline) || has_lost_connection(reply) ? deadline_reply()
-                                                                              : reply;
+  if (!has_ended || is_late(reply, deadline)) return deadline_reply();
+  if (!has_lost_connection(reply)) return reply;
+  if (was_never_sent(reply) || client::is_repeatable(request)) return deadline_reply();
+  reply.message = wire_text(Errc::Unavailable);
+  return reply;
 }
 
 bool RealClient::open_stream(std::string_view method, bool needs_leader) {

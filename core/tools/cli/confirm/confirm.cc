@@ -22,8 +22,11 @@
 #include "real_etcd/confirm/go_test.h"
 #include "real_etcd/confirm/processes.h"
 #include "real_etcd/confirm/summary.h"
+#include "script/requests/recorded_requests.h"
 #include "serve/client/grpc_client.h"
 #include "session/file_session.h"
+#include "session/script_player.h"
+#include "session/shared_run.h"
 
 namespace orrery::cli {
 namespace {
@@ -280,8 +283,40 @@ Result<RequestedGoTest> go_test_for(const ConfirmOptions& options, const script:
       .transform([&](const auto& source) { return RequestedGoTest{*file, source}; });
 }
 
+bool has_recorded_lines(const script::Script& script) {
+  return std::ranges::any_of(script.blocks, [](const script::ScriptBlock& block) {
+    return std::ranges::any_of(block.source, script::is_recorded_line);
+  });
+}
+
+Result<script::Script> with_pseudonyms(const std::string& file, script::Script script) {
+  course::ScriptPlayer player(std::move(script));
+  if (const auto played = player.to_end(); !played) return fail(played.error());
+  const auto shared = course::SharedRun::of(player.session());
+  if (!shared) return fail(shared.error());
+  return shared->script().and_then(
+      [&](const std::string& lines) { return script::read_script(file, lines); });
+}
+
+// A report and a Go test are for other people, and a report has the members' logs and files. So real etcd never gets
+// the real data of a recording.
+Result<script::Script> script_to_confirm(const ConfirmOptions& options) {
+  auto script = course::script_in(options.file);
+  const bool is_for_others = !options.report.empty() || !options.go_test.empty();
+  if (!script || !is_for_others || !has_recorded_lines(*script)) return script;
+  script = with_pseudonyms(options.file, std::move(*script));
+  if (script) {
+    err(text("{}\n", course::kPseudonymNotice));
+    return script;
+  }
+  return fail(script.error().code,
+              text("{}; --report and --go-test need a script that passes in the simulator, so that "
+                   "its real data can be replaced",
+                   script.error().detail));
+}
+
 int confirm_script(const ConfirmOptions& options) {
-  const auto script = course::script_in(options.file);
+  const auto script = script_to_confirm(options);
   if (!script) return stopped(script.error());
   auto first = real_etcd::plan_of(*script);
   if (!first) return status_of_error(first.error());

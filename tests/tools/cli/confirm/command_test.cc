@@ -126,6 +126,19 @@ TEST_F(ConfirmCommand, ACanceledLockPassesToTheNextRealClient) {
   EXPECT_THAT(result.output, ::testing::Not(::testing::HasSubstr("Other differences")));
 }
 
+TEST_F(ConfirmCommand, AReportAndAGoTestHaveNoRealDataOfARecording) {
+  const auto result = run_on_orrery(
+      "cluster 1\nsettle election\nput payroll confidential --via=n1 --recorded\n"
+      "expect n1.value(\"payroll\") == \"confidential\"\n",
+      "--report out --go-test out_test.go");
+
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_THAT(read("out/summary.md"), ::testing::HasSubstr("expect n1.value("));
+  const auto found = net::testing::shell(
+      text("cd '{}' && grep -rlE 'payroll|confidential' out out_test.go", scratch_.folder()));
+  EXPECT_EQ(found.status, 1) << found.output;
+}
+
 TEST_F(ConfirmCommand, OverlappingGrantsAllTakeEffect) {
   const auto result = run_on_orrery(
       "cluster 1\nsettle election\nrepeat 150 lease grant 600 &\nsettle\n"

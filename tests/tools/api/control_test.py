@@ -180,6 +180,11 @@ def test_a_conditional_fault_outlasts_its_request(server):
     server.run("expect n3.status == down\nrun 31s\nexpect n3.status == up")
 
 
+def test_a_fault_cannot_wait_for_an_event_beyond_its_request(server):
+    assert "when n1.commit" in server.run("crash n2\nwhen committed crash n3", status=400)["error"]
+    server.run("expect n2.status == up\nwhen committed crash n3\nput a 1 &\nrun 1s\nexpect n3.status == down")
+
+
 def test_a_recorded_run_replays(tmp_path):
     with serving(tmp_path, "--record", "run.orrery") as server:
         server.call("n1", "kv/put", {"key": encoded("a")})

@@ -72,6 +72,21 @@ Result<script::Script> control_script_of(std::string_view lines) {
   return script;
 }
 
+// Events are counted in a run's history, which a live server has only during a control request.
+Result<void> check_no_event_is_awaited(script::Interpreter& ahead) {
+  for (const std::string& line : ahead.conditions().waiting_lines(ahead.timeline())) {
+    const auto command = script::parse_command_text("request", line);
+    const auto* when = command ? script::arguments_of(command->body, "when") : nullptr;
+    if (when == nullptr || when->text("EVENT").empty()) continue;
+    return fail(Errc::Unsupported,
+                text("`{}` was still waiting at the end of the request, so the request was undone; "
+                     "a running server cannot wait for an event, but it can for a condition, such "
+                     "as `when n1.commit > 5 crash n1`",
+                     line));
+  }
+  return {};
+}
+
 script::Outcome refused_with(Error error) {
   script::Outcome out;
   out.error = std::move(error);
@@ -99,6 +114,7 @@ script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live
         {.code = Errc::Internal,
          .detail = text("{}; the request was undone: {}", sim::whose_error(), violation.what())});
   }
+  if (const auto over = check_no_event_is_awaited(ahead); !over) return refused_with(over.error());
   live.conditions() = std::move(ahead.conditions());
   server.fast_forward(ahead.timeline(), ahead.idle());
   return outcome;

@@ -754,15 +754,14 @@ class TreePainter {
     return directory ? text(" (the first key after {})", range_label(*directory)) : "";
   }
 
+  // A prefix names a max only together with the words "end of". Without room for them, the max is written as a key.
   std::string max_label(std::size_t node, double available_width) const {
-    const auto directory = directory_at_max(node);
-    const std::string end = directory ? range_label(*directory, prefix_)
-                                      : range_end_label(nodes_[node].place.largest_end, prefix_);
-    if (directory &&
-        canvas_.text_width("max: end of " + end, Face::Small) < available_width - px(9))
-      return "max: end of " + end;
-    return "max " +
-           elide_middle(end, {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
+    if (const auto directory = directory_at_max(node)) {
+      std::string glossed = "max: end of " + range_label(*directory, prefix_);
+      if (canvas_.text_width(glossed, Face::Small) < available_width - px(9)) return glossed;
+    }
+    return "max " + elide_middle(range_end_label(nodes_[node].place.largest_end, prefix_),
+                                 {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
   }
 
   std::string short_reason(const SkipReason& reason, double available_width) const {

@@ -6,7 +6,7 @@ add_library(orrery_gui STATIC
   qt/paint/painter.cc qt/paint/picture_raster.cc qt/paint/sprite_cache.cc qt/paint/text_layout_cache.cc qt/paint/svg_device.cc
   qt/paint/theme.cc qt/paint/missing_glyphs.cc
   qt/session/autosave.cc qt/session/open_lab.cc qt/session/player.cc qt/session/session.cc qt/session/world_server.cc
-  qt/session/input_queue.cc qt/panels/checks_progress.cc
+  qt/session/input_queue.cc qt/session/thread_pool.cc qt/panels/checks_progress.cc
   qt/panels/accessible_picture.cc qt/panels/checks_model.cc qt/panels/checks_panel.cc
   qt/panels/choice_menu.cc qt/panels/console_panel.cc qt/panels/debugger_panels.cc qt/panels/refresh_coalescer.cc
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc

@@ -8,7 +8,7 @@ add_library(orrery_session STATIC
   status_text.cc violation_actions.cc explainer.cc explainer_actions.cc explainer_words.cc main_event.cc side_by_side.cc
   figure/figure.cc figure/figure_definition.cc figure/figure_playback.cc figure/figure_run.cc figure/story.cc
   figure/book.cc figure/figure_drawing.cc figure/figure_listing.cc figure/answer_export.cc
-  line_wording.cc suggestions.cc
+  line_wording.cc suggestions.cc map_workers.cc why_worker.cc
   panel_action.cc scenario_lines.cc scenario_map.cc scenario_previews.cc scenario_panels.cc
   panel_menu.cc panel_scene.cc timeline_strip.cc step_plan.cc waiting.cc saved_view.cc
   mark_keeper.cc mark_screen.cc presenter.cc slides.cc figure/slide_export.cc

@@ -9,6 +9,7 @@
 #include "gui/session/line_wording.h"
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
+#include "gui/session/why_worker.h"
 #include "script/console/debugger/program_links.h"
 #include "script/scenario/line_replays.h"
 #include "session/why_report.h"
@@ -44,7 +45,7 @@ void Explainer::close() {
   is_open_ = false;
   is_stale_ = false;
   model_ = {};
-  job_.reset();
+  drop_job();
   link_.reset();
   featured_.clear();
   if (other_ && !other_->branch()) other_.reset();
@@ -152,7 +153,7 @@ void Explainer::ask(Result<explain::WhyQuestion> question, scene::TypedQuestion 
   question_length_ = host_.branch().length();
   link_.reset();
   model_ = {.typed = std::move(typed)};
-  job_.reset();
+  drop_job();
   if (question && harm_ && harm_->length == question_length_ &&
       harm_->at.branch == question_position_.branch && harm_->answer.question == *question) {
     model_.answer = harm_->answer;
@@ -161,6 +162,7 @@ void Explainer::ask(Result<explain::WhyQuestion> question, scene::TypedQuestion 
     explain::WhyOptions settings = options();
     if (!holds_alternative<explain::NoOutcome>(question->outcome)) settings.scenario = replays();
     plays_lines_ = settings.scenario != nullptr;
+    worker_ = std::make_unique<WhyWorker>(host_.timeline(), *question, settings);
     job_.emplace(host_.timeline(), *std::move(question), settings);
     take_answer();
   } else {
@@ -177,7 +179,7 @@ void Explainer::take_answer() {
   chain_ = model_.answer.links;
   list_links();
   model_.tests = model_.answer.is_complete ? Tests::Done : Tests::Running;
-  if (job_->is_done()) job_.reset();
+  if (job_->is_done()) drop_job();
   const auto& links = model_.answer.links;
   const auto same = std::ranges::find(links, step, &explain::WhyLink::step);
   const bool is_kept = link_ && same != links.end();
@@ -198,11 +200,38 @@ bool Explainer::has_work() const {
   return is_open_ && (is_stale_ || (job_ && model_.tests != Tests::Canceled));
 }
 
-void Explainer::advance() {
+bool Explainer::waits_for_thread() const {
+  return !is_stale_ && worker_ && worker_->is_running();
+}
+
+// Once this has returned false, it always does, and job_ goes on in slices.
+bool Explainer::is_testing_elsewhere(StartThreads start_threads) {
+  const WhyWorker::State state =
+      worker_ ? worker_->advance(start_threads) : WhyWorker::State::Unable;
+  if (state == WhyWorker::State::Working) {
+    model_.percent_done = worker_->percent_done();
+    return true;
+  }
+  if (state == WhyWorker::State::Done) job_ = worker_->take_job();
+  worker_.reset();
+  return false;
+}
+
+void Explainer::stop_testing_elsewhere() {
+  if (worker_) worker_->stop();
+}
+
+void Explainer::drop_job() {
+  worker_.reset();
+  job_.reset();
+}
+
+void Explainer::advance(StartThreads start_threads) {
   if (!has_work() || host_.is_busy()) return;
   if (saved_ && !job_) return show_saved_choice(*std::exchange(saved_, std::nullopt));
   if (is_stale_) return ask(choose_question());
-  if (host_.branch().length() > kLongestRunInSlices && plays_lines_) {
+  if (is_testing_elsewhere(start_threads)) return;
+  if (host_.branch().length() > kLongestRunInSlices && plays_lines_ && !job_->is_done()) {
     // The front end handles events meanwhile, and may close the answer.
     explain::WhyJob job = *std::exchange(job_, std::nullopt);
     host_.work("Testing the causes.", [&](const ProgressCallback& progress_callback) {
@@ -285,7 +314,7 @@ void Explainer::reset() {
   harm_.reset();
   saved_.reset();
   selected_ = {};
-  job_.reset();
+  drop_job();
   link_.reset();
   model_ = {};
   is_held_ = false;

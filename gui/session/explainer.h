@@ -32,6 +32,7 @@
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/why/why_model.h"
 #include "gui/session/status_text.h"
+#include "gui/session/worker_threads.h"
 #include "script/runs/saved_run.h"
 #include "session/shared_run.h"
 #include "why/why_job.h"
@@ -40,6 +41,7 @@ namespace orrery::gui {
 
 class Controller;
 class SideBySide;
+class WhyWorker;
 
 inline constexpr std::string_view kWhyPanel = "why";
 inline constexpr std::string_view kSideBySidePanel = "compare";
@@ -62,8 +64,9 @@ class Explainer {
   // Asks about the failure of a student's Raft at this step, or its first. Returns the jump to the first mistake,
   // or nothing if the run has no such failure.
   std::string open_failure(std::size_t step = 0);
-  // Does one slice of work: asks again if the question is stale, or else tests causes.
-  void advance();
+  // Does one slice of work: asks again if the question is stale, or else tests causes. It leaves those
+  // tests to a thread if it can.
+  void advance(StartThreads start_threads = nullptr);
   // Returns false if there is no such branch other than the current one.
   bool compare_with(std::string_view branch);
   // Gives the window back to the user's layout, and keeps the answer.
@@ -79,6 +82,8 @@ class Explainer {
   // -- Queries
   bool is_open() const { return is_open_; }
   bool has_work() const;
+  // Whether advance() has nothing to do until that thread has finished.
+  bool waits_for_thread() const;
   // While the links play, the front end applies "why tick" after this time, which suffices to read the current one.
   int link_millis() const;
   const scene::WhyModel& model() const { return model_; }
@@ -139,6 +144,9 @@ class Explainer {
   explain::WhyOptions options() const;
   std::shared_ptr<explain::ScenarioReplays> replays() const;
   void ask(Result<explain::WhyQuestion> question, scene::TypedQuestion typed = {});
+  bool is_testing_elsewhere(StartThreads start_threads);
+  void stop_testing_elsewhere();
+  void drop_job();
   void take_answer();
   void list_links();
   void offer_questions();
@@ -174,7 +182,8 @@ class Explainer {
   scene::WhyModel model_;
   std::vector<explain::WhyLink> chain_;  // the answer's own links
   std::optional<explain::WhyJob> job_;
-  bool plays_lines_ = false;  // the job does
+  std::unique_ptr<WhyWorker> worker_;  // its job replaces job_, which waits meanwhile
+  bool plays_lines_ = false;           // the job does
   bool is_stale_ = false;
   // Once the user has clicked into an answer, it stays while they look around. Until then it follows the cursor.
   bool is_held_ = false;

@@ -104,6 +104,7 @@ std::string Explainer::apply(std::string_view action) {
   choose_question_by(verb, trimmed(action.substr(action.find(verb) + verb.size())));
   choose_links(verb, argument);
   if (job_ && !model_.answer.is_complete) model_.tests = tests_after(verb, model_.tests);
+  if (verb == "cancel") stop_testing_elsewhere();
   if (verb == "compare" && compare_with(argument)) featured_ = {std::string(kSideBySidePanel)};
   if (verb == "uncompare") featured_.clear();
   changed();

@@ -20,7 +20,8 @@ namespace {
 
 // units: steps
 constexpr std::size_t kStepsMappedAtOnce = 4'000;
-constexpr std::size_t kStepsMappedUnasked = 3'000'000;  // for the lines that are not shown
+constexpr std::size_t kStepsTakenAtOnce = 400'000;  // from the threads
+constexpr std::size_t kMaxStepsOfOtherSheets = 3'000'000;
 
 bool are_same_lines(const scenario::UserLines& a, const scenario::UserLines& b) {
   return std::ranges::equal(a, b, [](const scenario::UserLine& x, const scenario::UserLine& y) {
@@ -104,7 +105,10 @@ bool OutcomeMapPanel::follow_lines() {
     tried_.reset();
     outcomes_.previewed.reset();
   }
-  if (map_ && !tried_ && !are_same_lines(mapped_lines(), lines)) map_.reset();
+  if (map_ && !tried_ && !are_same_lines(mapped_lines(), lines)) {
+    map_.reset();
+    end_threads();
+  }
   if (!map_ && is_shown_) start_map(lines);
   const auto row = added_ ? lines_.row_with(added_->id) : std::nullopt;
   lines_.model().tried = tried_ ? row : std::nullopt;
@@ -135,18 +139,39 @@ void OutcomeMapPanel::start_map(const scenario::UserLines& lines) {
   outcomes_.is_working = map_.has_value();
 }
 
-void OutcomeMapPanel::advance() {
-  const scenario::UserLines& lines = map_->baseline().lines();
-  const std::size_t until = map_->steps() + kStepsMappedAtOnce;
-  while (outcomes_.is_working && map_->steps() < until) {
-    if (map_->advance(during_)) continue;
-    if (unmapped_ == 0 || map_->steps() > kStepsMappedUnasked) {
+// The sheet that is shown comes first, and then those of the other requests, the last one first.
+std::optional<std::size_t> OutcomeMapPanel::next_sheet() {
+  const auto has_untried = [&](std::size_t line) { return map_->tried(line) < map_->cells(line); };
+  if (has_untried(during_)) return during_;
+  for (; unmapped_ > 0 && map_->steps() <= kMaxStepsOfOtherSheets; --unmapped_) {
+    if (is_mapped(mapped_lines()[unmapped_ - 1]) && has_untried(unmapped_ - 1))
+      return unmapped_ - 1;
+  }
+  return std::nullopt;
+}
+
+void OutcomeMapPanel::advance(StartThreads start_threads) {
+  if (!workers_) workers_ = MapWorkers::start(map_->baseline(), start_threads);
+  const std::size_t before = map_->steps();
+  const std::size_t until = before + (workers_ ? kStepsTakenAtOnce : kStepsMappedAtOnce);
+  is_waiting_ = false;
+  while (outcomes_.is_working && !is_waiting_ && map_->steps() < until) {
+    const std::optional<std::size_t> line = next_sheet();
+    if (!line) {
       outcomes_.is_working = false;
-    } else if (!is_mapped(lines[unmapped_ - 1]) || !map_->advance(unmapped_ - 1)) {
-      --unmapped_;
+    } else if (workers_) {
+      is_waiting_ = !workers_->advance(*map_, *line);
+    } else {
+      map_->advance(*line);
     }
   }
-  describe_map();
+  if (!outcomes_.is_working) end_threads();
+  if (!is_waiting_ || map_->steps() > before) describe_map();
+}
+
+void OutcomeMapPanel::hide() {
+  is_shown_ = outcomes_.is_working = false;
+  end_threads();
 }
 
 void OutcomeMapPanel::describe_map() {
@@ -224,6 +249,7 @@ void OutcomeMapPanel::list_menu() {
 
 void OutcomeMapPanel::show_map(bool is_shown) {
   is_shown_ = is_shown;
+  if (!is_shown) end_threads();
   lines_.follow_run();
   if (is_shown) host_.explainer().close();
   if (is_shown && map_ && lines_.model().selected) choose_sheet("subject", lines_.selected());
@@ -241,6 +267,7 @@ void OutcomeMapPanel::apply(const PanelAction& action) {
   if (verb == "stop" || verb == "resume") {
     outcomes_.is_working = verb == "resume";
     outcomes_.is_stopped = !outcomes_.is_working;
+    end_threads();
   }
   if (verb == "menu") outcomes_.menu = outcomes_.menu == action.text ? "" : action.text;
   if (verb == "subject" || verb == "during" || verb == "breach") {
@@ -272,6 +299,7 @@ void OutcomeMapPanel::point_at_cell(const PanelAction& action) {
 void OutcomeMapPanel::choose_sheet(std::string_view verb, std::uint64_t id) {
   const scenario::UserLines& lines = mapped_lines();
   const std::size_t index = index_near(lines, id);
+  const std::size_t last_during = during_;
   if (verb == "breach" && map_->first_breach()) {
     subject_ = map_->first_breach()->subject;
     during_ = map_->first_breach()->during;
@@ -283,6 +311,8 @@ void OutcomeMapPanel::choose_sheet(std::string_view verb, std::uint64_t id) {
   }
   subject_id_ = lines[subject_].id;
   during_id_ = lines[during_].id;
+  // The cells that the threads were given for another sheet would come first.
+  if (during_ != last_during) end_threads();
   outcomes_.menu.clear();
   outcomes_.is_working = true;
   outcomes_.is_stopped = false;
@@ -300,6 +330,7 @@ void OutcomeMapPanel::toggle_fault(std::string_view choice) {
   if (!was_on) choices_.push_back(one);
   std::ranges::sort(choices_, {}, &outcomes::FaultChoice::kind);
   map_ = outcomes::OutcomeMap(map_->baseline(), choices_);
+  end_threads();
   unmapped_ = map_->baseline().lines().size();
   outcomes_.is_working = true;
   outcomes_.is_stopped = false;

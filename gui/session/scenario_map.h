@@ -10,11 +10,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "gui/session/map_workers.h"
 #include "gui/session/scenario_lines.h"
 #include "search/outcomes/outcomes_command.h"
 
@@ -29,11 +31,14 @@ class OutcomeMapPanel {
   // Starts a new map if the lines have changed, and adds what it knows to their rows. Returns false if it has seen
   // these rows before. requires: the lines are up to date
   bool follow_lines();
-  // Tries some more faults.
-  void advance();
-  void hide() { is_shown_ = outcomes_.is_working = false; }
+  // Tries some more faults, or takes the results of the threads that do.
+  void advance(StartThreads start_threads);
+  void hide();
+  // The threads start again with the next advance().
+  void end_threads() { workers_.reset(); }
 
   bool is_shown() const { return is_shown_; }
+  bool waits_for_threads() const { return workers_ && is_waiting_; }
   // Whether a fault waits for Keep or Discard.
   bool has_preview() const { return tried_.has_value(); }
   const scene::OutcomesModel& model() const { return outcomes_; }
@@ -66,6 +71,7 @@ class OutcomeMapPanel {
   std::size_t index_near(const scenario::UserLines& lines, std::uint64_t id) const;
   std::string label_of(std::size_t index) const;
   void start_map(const scenario::UserLines& lines);
+  std::optional<std::size_t> next_sheet();
   void describe_map();
   void mark_rows();
   void list_menu();
@@ -91,6 +97,8 @@ class OutcomeMapPanel {
   bool is_shown_ = false;
   std::vector<outcomes::FaultChoice> choices_ = outcomes::default_fault_choices();
   std::optional<outcomes::OutcomeMap> map_;  // of the numbered lines without the tried fault
+  std::unique_ptr<MapWorkers> workers_;      // only while that map is being filled in
+  bool is_waiting_ = false;                  // for its next cell
   std::uint64_t subject_id_ = 0;             // of a line; 0 = the selected or last request
   std::uint64_t during_id_ = 0;
   std::size_t subject_ = 0;  // indexes into the map's lines

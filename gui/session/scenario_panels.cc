@@ -133,6 +133,7 @@ void ScenarioPanels::shrink() {
 void ScenarioPanels::enter_run() {
   looked_at_.reset();
   lines_.reset();
+  if (map_ != nullptr) map_->end_threads();
   std::erase_if(maps_,
                 [&](const auto& one) { return host_.run_list().find(one.first) == nullptr; });
   map_ = &maps_.try_emplace(host_.document().id, host_, lines_).first->second;
@@ -151,9 +152,9 @@ void ScenarioPanels::changed() {
   host_.notify(Controller::Change::Explanation);
 }
 
-void ScenarioPanels::advance() {
+void ScenarioPanels::advance(StartThreads start_threads) {
   if (host_.is_busy() || !has_work()) return;
-  lines_.is_stale() ? (void)catch_up(kStepsWitnessedAtOnce) : map_->advance();
+  lines_.is_stale() ? (void)catch_up(kStepsWitnessedAtOnce) : map_->advance(start_threads);
 }
 
 bool ScenarioPanels::read_steps(std::size_t max_steps) {

@@ -64,8 +64,8 @@ class ScenarioPanels {
   // Unknown actions change nothing.
   void apply(std::string_view action);
   void open_for_saved_run();
-  // Does one slice of work: reads the run's new lines, or tries faults.
-  void advance();
+  // Does one slice of work: reads the run's new lines, or tries faults. It leaves those to threads if it can.
+  void advance(StartThreads start_threads = nullptr);
   // Stops the map, or else closes it. Returns false if there was nothing to do.
   bool escape();
   std::string script();
@@ -78,6 +78,8 @@ class ScenarioPanels {
   bool shows_lines() const;
   bool shows_map() const { return map_->is_shown(); }
   bool has_work() const;
+  // Whether advance() has nothing to do until a thread has finished.
+  bool waits_for_threads() const { return !lines_.is_stale() && map_->waits_for_threads(); }
   // Whether a line that is typed now goes to the end of the scenario. Otherwise it acts at the cursor, in a new branch.
   bool prompt_appends() const;
   const char* prompt_hint() const;

@@ -27,6 +27,7 @@ orrery_test(window
           qt/request_stories_test.cc qt/window_space_test.cc qt/input_queue_test.cc qt/same_screen_test.cc
           qt/open_runs_test.cc qt/whole_lab_test.cc qt/readme_animation_test.cc qt/inspector_test.cc qt/picture_raster_test.cc
           qt/student_function_test.cc qt/quiet_window_test.cc qt/dragging_test.cc qt/scenario_test.cc
+          qt/worker_threads_test.cc
   USES gui LINKS Qt6::Test)
 # A newcomer's first tasks, on a laptop's screen.
 orrery_test(journeys SOURCES journeys/debugging_test.cc journeys/learning_test.cc journeys/own_scenario_test.cc journeys/presenting_test.cc

@@ -6,6 +6,7 @@
 #include <QClipboard>
 
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/session/thread_pool.h"
 #include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
@@ -15,7 +16,7 @@ ScenarioDriver::ScenarioDriver(Session* session, const QList<PicturePanel*>& pan
     : QObject(parent), session_(session), show_source_(std::move(show_source)) {
   slice_.setSingleShot(true);
   connect(&slice_, &QTimer::timeout, this, [this, panels] {
-    session_->scenario_panels().advance();
+    session_->scenario_panels().advance(start_thread_per_core);
     for (PicturePanel* panel : panels) panel->stale();
     schedule();
   });
@@ -42,8 +43,11 @@ void ScenarioDriver::apply(const std::string& action) {
 void ScenarioDriver::schedule() {
   // A long command processes events too, and the work waits for its end.
   constexpr int kWhileBusyMillis = 100;
-  if (session_->scenario_panels().has_work())
-    slice_.start(session_->is_busy() ? kWhileBusyMillis : 0);
+  const ScenarioPanels& panels = session_->scenario_panels();
+  if (!panels.has_work()) return;
+  if (!panels.waits_for_threads()) return slice_.start(session_->is_busy() ? kWhileBusyMillis : 0);
+  // During a drag, a timer that started over with each event would never fire.
+  if (!slice_.isActive()) slice_.start(kThreadPollMillis);
 }
 
 }  // namespace orrery::gui

@@ -4,6 +4,7 @@
 #include <QClipboard>
 
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/session/thread_pool.h"
 #include "gui/session/explainer.h"
 
 namespace orrery::gui {
@@ -13,7 +14,7 @@ WhyDriver::WhyDriver(Session* session, PicturePanel* panel, QObject* parent)
   slice_.setSingleShot(true);
   playback_.setSingleShot(true);
   connect(&slice_, &QTimer::timeout, this, [this, panel] {
-    session_->explainer().advance();
+    session_->explainer().advance(start_thread_per_core);
     panel->stale();
     schedule();
   });
@@ -39,7 +40,8 @@ void WhyDriver::schedule() {
   // A long command processes events too, and the tests wait for its end.
   constexpr int kBusyMillis = 100;
   const Explainer& explainer = session_->explainer();
-  if (explainer.has_work()) slice_.start(session_->is_busy() ? kBusyMillis : 0);
+  const int pause = explainer.waits_for_thread() ? kThreadPollMillis : 0;
+  if (explainer.has_work()) slice_.start(session_->is_busy() ? kBusyMillis : pause);
   if (!explainer.model().is_playing) return playback_.stop();
   if (!playback_.isActive()) playback_.start(explainer.link_millis());
 }

@@ -146,6 +146,16 @@ class LineReplays : public explain::ScenarioReplays {
     }
   }
 
+  LineReplays(const sim::Timeline& timeline, const PlainLines& plain)
+      : recorded_{timeline, plain.lines},
+        lines_(plain.described),
+        fired_lines_(plain.fired_lines),
+        unedited_(recorded_, LinePlayer(plain.config, LinePlayer::Use::Trial), 0, std::nullopt) {}
+
+  PlainLines plain() const {
+    return {unedited_.timeline().config(), recorded_.lines, lines_, fired_lines_};
+  }
+
   std::span<const explain::ReplayedLine> lines() const override { return lines_; }
 
   std::optional<std::size_t> line_of(std::size_t step) const override {
@@ -230,6 +240,16 @@ std::shared_ptr<explain::ScenarioReplays> replays_of(EditableScenario& scenario,
   if (run.is_lab_run() || !scenario.follow(run, progress) || !scenario.refusal().empty())
     return nullptr;
   return std::make_shared<LineReplays>(scenario, run, words);
+}
+
+PlainLines plain_lines_of(const explain::ScenarioReplays& replays) {
+  return static_cast<const LineReplays&>(replays).plain();
+}
+
+// The pointer is never compared.
+std::shared_ptr<explain::ScenarioReplays> replays_of(const sim::Timeline& timeline,
+                                                     const PlainLines& lines) {
+  return std::make_shared<LineReplays>(timeline, lines);
 }
 
 void keep_replayed_lines(const explain::ScenarioReplays& replays, EditableScenario& scenario,

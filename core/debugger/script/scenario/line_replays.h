@@ -3,14 +3,14 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
+#include <vector>
 
+#include "replay/scenario_replays.h"
 #include "script/scenario/scenario.h"
-
-namespace orrery::explain {
-class ScenarioReplays;
-}  // namespace orrery::explain
 
 namespace orrery::scenario {
 
@@ -23,6 +23,19 @@ std::shared_ptr<explain::ScenarioReplays> replays_of(EditableScenario& scenario,
                                                      const script::Interpreter& run,
                                                      const ProgressCallback& progress = {},
                                                      const RowWords& words = {});
+
+// The lines of some replays, without any part of a world, so that another thread can make replays of its own.
+struct PlainLines {
+  sim::WorldConfig config;
+  UserLines lines;
+  std::vector<explain::ReplayedLine> described;
+  std::map<std::size_t, std::optional<std::size_t>> fired_lines;
+};
+// requires: replays_of() has made them, and they have played nothing yet
+PlainLines plain_lines_of(const explain::ScenarioReplays& replays);
+// The pointer is never compared. requires: the timeline's current branch has the steps of those lines
+std::shared_ptr<explain::ScenarioReplays> replays_of(const sim::Timeline& timeline,
+                                                     const PlainLines& lines);
 
 // If the run's current branch is the last replay, as after `without`, gives it the lines of that replay.
 // requires: replays_of() has made them

@@ -180,17 +180,38 @@ std::size_t request_near(const scenario::UserLines& lines, std::size_t line) {
   return 0;
 }
 
+bool CellPlayer::has_fix(const ProgressCallback& progress) {
+  if (fixed_) return true;
+  sim::WorldConfig config = baseline_.config();
+  config.bugs.clear();
+  config.omitted_rules.clear();
+  if (config == baseline_.config()) return false;
+  if (auto fixed = Baseline::play(config, baseline_.lines(), {}, progress))
+    fixed_ = *std::move(fixed);
+  return fixed_.has_value();
+}
+
+CellTrial CellPlayer::play(const MapCell& cell, const ProgressCallback& progress) {
+  const CellPlace& place = cell.place;
+  if (place.is_fixed && !has_fix(progress)) return {};
+  // With the fix, the same event may fall on another step.
+  const AddedCommand by_event{place.during, anchored(cell.moment, place.fault)};
+  FaultTrial trial = place.is_fixed ? fixed_->try_with({&by_event, 1}, {}, progress)
+                                    : baseline_.try_at(cell.moment, place.fault, {}, progress);
+  return {trial.state, std::move(trial.results), std::move(trial.broken), trial.steps};
+}
+
 OutcomeMap::OutcomeMap(Baseline baseline, std::vector<FaultChoice> choices)
-    : baseline_(std::move(baseline)),
+    : player_(std::move(baseline)),
       choices_(std::move(choices)),
-      usual_(results_without_faults(baseline_)),
-      changed_during_(baseline_.lines().size()) {}
+      usual_(results_without_faults(player_.baseline())),
+      changed_during_(player_.baseline().lines().size()) {}
 
 OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
   if (const auto known = sheets_.find(during); known != sheets_.end()) return known->second;
   Sheet& out = sheets_[during];
-  const std::size_t columns = baseline_.moments(during).size();
-  const sim::World& world = baseline_.world_before(during + 1);
+  const std::size_t columns = baseline().moments(during).size();
+  const sim::World& world = baseline().world_before(during + 1);
   for (const FaultChoice& choice : choices_) {
     for (FaultTarget& target : targets_of(choice.kind, world)) {
       out.rows.push_back(
@@ -198,7 +219,7 @@ OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
     }
   }
   const std::vector<FaultTarget> followers = plain_followers(
-      baseline_.player().world(), columns == 0 ? 0 : baseline_.moments(during).front().leader);
+      baseline().player().world(), columns == 0 ? 0 : baseline().moments(during).front().leader);
   for (Row& row : out.rows) {
     if (std::ranges::contains(followers, row.fault.target) && row.fault.target != followers.front())
       row.like = followers.front();
@@ -212,7 +233,7 @@ OutcomeMap::Sheet& OutcomeMap::sheet(std::size_t during) {
 }
 
 std::size_t OutcomeMap::cells(std::size_t during) {
-  return sheet(during).rows.size() * baseline_.moments(during).size();
+  return sheet(during).rows.size() * baseline().moments(during).size();
 }
 
 std::uint32_t OutcomeMap::interned(const LineOutcome& outcome) {
@@ -226,9 +247,9 @@ OutcomeMap::Cell OutcomeMap::cell_of(const FaultTrial& trial, bool is_fixed, std
   Cell out{.verdict = whole ? whole->verdict : CellVerdict::Usual,
            .outcome = whole ? interned(*whole) : 0};
   for (std::size_t line = 0; line < trial.results.size(); ++line) {
-    if (baseline_.lines()[line].kind != scenario::UserLine::Kind::Request) continue;
+    if (baseline().lines()[line].kind != scenario::UserLine::Kind::Request) continue;
     const LineOutcome outcome = outcome_in(trial, line, usual_[line]);
-    if (!is_fixed && compare(baseline_.unchanged().results[line], trial.results[line]) ==
+    if (!is_fixed && compare(baseline().unchanged().results[line], trial.results[line]) ==
                          result::ResultChange::Different)
       changed_during_[line] = std::max(changed_during_[line], during);
     if (outcome == whole.value_or(client_outcome(usual_[line], usual_[line]))) continue;
@@ -240,23 +261,12 @@ OutcomeMap::Cell OutcomeMap::cell_of(const FaultTrial& trial, bool is_fixed, std
 
 void OutcomeMap::note_breach(const FaultTrial& trial, std::size_t during) {
   if (breach_) return;
-  breach_ = {during, request_near(baseline_.lines(), during), trial.broken.front()};
+  breach_ = {during, request_near(baseline().lines(), during), trial.broken.front()};
   for (std::size_t line = 0; line < trial.results.size(); ++line) {
     const LineOutcome outcome = outcome_in(trial, line, usual_[line]);
     if (outcome.verdict == CellVerdict::Broken && outcome != trial_outcome(trial))
       breach_->subject = line;
   }
-}
-
-bool OutcomeMap::has_fix(const ProgressCallback& progress) {
-  if (fixed_) return true;
-  sim::WorldConfig config = baseline_.config();
-  config.bugs.clear();
-  config.omitted_rules.clear();
-  if (config == baseline_.config()) return false;
-  if (auto fixed = Baseline::play(config, baseline_.lines(), {}, progress))
-    fixed_ = *std::move(fixed);
-  return fixed_.has_value();
 }
 
 // The two ends come first. Then a row halves its widest gap: first the coarse gaps, then those in which the outcome
@@ -286,34 +296,62 @@ std::size_t OutcomeMap::next_column(const Row& row) {
   return out;
 }
 
-bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
-  Sheet& own = sheet(during);
-  const std::vector<FaultMoment>& moments = baseline_.moments(during);
-  // A row that has an estimate waits until the others have been tried coarsely.
-  const auto row = std::ranges::min_element(own.rows, {}, [&](const Row& one) {
+// A row that has an estimate waits until the others have been tried coarsely.
+OutcomeMap::Row* OutcomeMap::next_row(std::vector<Row>& rows) {
+  const auto row = std::ranges::min_element(rows, {}, [](const Row& one) {
     const bool waits = one.like && one.tried < kCoarseCells;
-    return std::tuple(one.tried == moments.size(), waits ? kCoarseCells - 1 : one.tried, waits,
+    return std::tuple(one.tried == one.cells.size(), waits ? kCoarseCells - 1 : one.tried, waits,
                       one.tried);
   });
-  if (row == own.rows.end() || row->tried == moments.size()) return false;
-  const std::size_t column = next_column(*row);
-  const FaultMoment& moment = moments[column];
-  // With the fix, the same event may fall on another step.
-  const AddedCommand by_event{during, anchored(moment, row->fault)};
-  const FaultTrial trial = row->is_fixed ? fixed_->try_with({&by_event, 1}, {}, progress)
-                                         : baseline_.try_at(moment, row->fault, {}, progress);
-  if (trial.state == FaultTrial::State::Stopped) return false;
-  steps_ += trial.steps;
-  row->cells[column] = cell_of(trial, row->is_fixed, during);
+  return row == rows.end() || row->tried == row->cells.size() ? nullptr : &*row;
+}
+
+std::vector<MapCell> OutcomeMap::next_cells(std::size_t during, std::size_t count) {
+  std::vector<Row> guessed;
+  if (count > 1) guessed = sheet(during).rows;
+  std::vector<MapCell> out;
+  while (Row* row = next_row(count > 1 ? guessed : sheet(during).rows)) {
+    const std::size_t column = next_column(*row);
+    out.push_back(
+        {{during, row->fault, row->is_fixed, column}, baseline().moments(during)[column]});
+    if (out.size() >= count) break;
+    // The guess is that it ends like the nearest tried cell before it.
+    Cell guess{.verdict = CellVerdict::Usual};
+    std::size_t left = column;
+    while (left > 0 && row->cells[left].verdict == CellVerdict::Untried) --left;
+    if (row->tried > 0) guess = row->cells[left];
+    row->cells[column] = std::move(guess);
+    ++row->tried;
+  }
+  return out;
+}
+
+bool OutcomeMap::advance(std::size_t during, const ProgressCallback& progress) {
+  const std::vector<MapCell> next = next_cells(during, 1);
+  if (next.empty()) return false;
+  CellTrial played = player_.play(next.front(), progress);
+  if (played.state == FaultTrial::State::Stopped) return false;
+  take(next.front().place, std::move(played), progress);
+  return true;
+}
+
+void OutcomeMap::take(const CellPlace& place, CellTrial played, const ProgressCallback& progress) {
+  const FaultTrial trial{.state = played.state,
+                         .results = std::move(played.results),
+                         .broken = std::move(played.broken)};
+  Sheet& own = sheet(place.during);
+  const auto row = own.rows.begin() + (next_row(own.rows) - own.rows.data());
+  steps_ += played.steps;
+  row->cells[place.column] = cell_of(trial, row->is_fixed, place.during);
   ++row->tried;
   ++own.tried;
   if (trial.state != FaultTrial::State::NotPossible) ++own.runs;
-  if (trial.broken.empty() || row->is_fixed) return true;
-  note_breach(trial, during);
-  if (std::exchange(row->has_fixed_twin, true) || !has_fix(progress)) return true;
+  if (trial.broken.empty() || row->is_fixed) return;
+  note_breach(trial, place.during);
+  if (std::exchange(row->has_fixed_twin, true) || !player_.has_fix(progress)) return;
   own.rows.insert(
-      row + 1, {.fault = row->fault, .is_fixed = true, .cells = std::vector<Cell>(moments.size())});
-  return true;
+      row + 1,
+      {.fault = row->fault, .is_fixed = true, .cells = std::vector<Cell>(row->cells.size())});
 }
 
 const OutcomeMap::Row& OutcomeMap::estimate_of(const Row& row, const Sheet& own) {
@@ -346,14 +384,14 @@ std::vector<Band> OutcomeMap::bands_of(const Row& row, std::size_t subject) cons
 }
 
 std::vector<MapRow> OutcomeMap::rows(std::size_t subject, std::size_t during) {
-  const std::vector<FaultMoment>& moments = baseline_.moments(during);
+  const std::vector<FaultMoment>& moments = baseline().moments(during);
   if (moments.empty()) return {};
   const FaultTarget leader{server::member_address(moments.front().leader)};
   std::vector<FoldedRow> folded;
   for (const Row& row : sheet(during).rows) {
     const FaultChoice& choice = row.fault.choice;
     std::string target = words_of(row.fault.target);
-    if (row.fault.target == leader && leader.member() != 0 && baseline_.config().members > 1)
+    if (row.fault.target == leader && leader.member() != 0 && baseline().config().members > 1)
       target += " (leader)";
     std::string verb(row_of(choice.kind).verb);
     if (std::ranges::count(choices_, choice.kind, &FaultChoice::kind) > 1)

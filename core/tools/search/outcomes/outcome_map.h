@@ -10,6 +10,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "search/outcomes/baseline.h"
@@ -57,15 +58,55 @@ struct MapRow {
   std::vector<Band> bands = {};
 };
 
+struct CellPlace {
+  std::size_t during = 0;
+  AddedFault fault;
+  bool is_fixed = false;
+  std::size_t column = 0;
+
+  friend auto operator<=>(const CellPlace&, const CellPlace&) = default;
+};
+
+// A cell that is to be played, and what came of it. Neither holds any part of a world, so both can change threads.
+struct MapCell {
+  CellPlace place;
+  FaultMoment moment;
+};
+struct CellTrial {
+  FaultTrial::State state = FaultTrial::State::Stopped;
+  std::vector<scenario::LineResult> results = {};
+  Violations broken = {};
+  std::size_t steps = 0;
+};
+
+// Plays cells in any order.
+class CellPlayer {
+ public:
+  explicit CellPlayer(Baseline baseline) : baseline_(std::move(baseline)) {}
+
+  const Baseline& baseline() const { return baseline_; }
+  // Whether the lines can also be played without bugs and with all safety rules, and that is another cluster.
+  bool has_fix(const ProgressCallback& progress);
+  CellTrial play(const MapCell& cell, const ProgressCallback& progress);
+
+ private:
+  Baseline baseline_;
+  std::optional<Baseline> fixed_;
+};
+
 class OutcomeMap {
  public:
   OutcomeMap(Baseline baseline, std::vector<FaultChoice> choices);
 
-  const Baseline& baseline() const { return baseline_; }
+  const Baseline& baseline() const { return player_.baseline(); }
   const std::vector<FaultChoice>& choices() const { return choices_; }
 
   // Plays one more cell of this line's sheet. Returns false if none was left, or if the user has stopped it.
   bool advance(std::size_t during, const ProgressCallback& progress = {});
+  // The cell that advance() would play, and a guess at those after it. Fewer than `count` if no more are untried.
+  std::vector<MapCell> next_cells(std::size_t during, std::size_t count);
+  // The rest of advance(), for a caller that has played the cell elsewhere. requires: it is the next one
+  void take(const CellPlace& place, CellTrial played, const ProgressCallback& progress = {});
   // What becomes of the line `subject` if a fault strikes during another.
   std::vector<MapRow> rows(std::size_t subject, std::size_t during);
   std::size_t tried(std::size_t during) { return sheet(during).tried; }
@@ -115,21 +156,21 @@ class OutcomeMap {
   };
 
   Sheet& sheet(std::size_t during);
+  // Null if every cell has been tried.
+  static Row* next_row(std::vector<Row>& rows);
   // requires: the row has an untried cell
   static std::size_t next_column(const Row& row);
   std::uint32_t interned(const LineOutcome& outcome);
   Cell cell_of(const FaultTrial& trial, bool is_fixed, std::size_t during);
   void note_breach(const FaultTrial& trial, std::size_t during);
-  bool has_fix(const ProgressCallback& progress);
   // The row itself, unless another is still the better estimate of it.
   static const Row& estimate_of(const Row& row, const Sheet& own);
   std::vector<Band> bands_of(const Row& row, std::size_t subject) const;
 
-  Baseline baseline_;
+  CellPlayer player_;
   std::vector<FaultChoice> choices_;
   // Each line's result without any fault. A kept fault must not make its own harm look normal.
   std::vector<scenario::LineResult> usual_;
-  std::optional<Baseline> fixed_;  // the same lines without bugs, and with all safety rules
   std::map<std::size_t, Sheet> sheets_;
   std::vector<LineOutcome> outcomes_{LineOutcome()};
   std::map<LineOutcome, std::uint32_t> outcome_numbers_;

@@ -754,14 +754,17 @@ class TreePainter {
     return directory ? text(" (the first key after {})", range_label(*directory)) : "";
   }
 
-  // A prefix names a max only together with the words "end of". Without room for them, the max is written as a key.
+  // A prefix names a max only together with the words "end of", so the prefix is shortened and never they.
   std::string max_label(std::size_t node, double available_width) const {
-    if (const auto directory = directory_at_max(node)) {
-      std::string glossed = "max: end of " + range_label(*directory, prefix_);
-      if (canvas_.text_width(glossed, Face::Small) < available_width - px(9)) return glossed;
-    }
-    return "max " + elide_middle(range_end_label(nodes_[node].place.largest_end, prefix_),
-                                 {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
+    const auto directory = directory_at_max(node);
+    const std::string words = directory ? "max: end of " : "max ";
+    const std::string end = directory ? range_label(*directory, prefix_)
+                                      : range_end_label(nodes_[node].place.largest_end, prefix_);
+    const double room = available_width - px(10) - canvas_.text_width(words, Face::Small);
+    const std::string shown = elide_middle(end, {*scene_.metrics.measurer, Face::Small, room});
+    if (!directory || shown == end) return words + shown;
+    if (*directory == range_of(node)) return "max: own end";
+    return room >= px(24) ? words + shown : "max \u2026";
   }
 
   std::string short_reason(const SkipReason& reason, double available_width) const {

@@ -10,10 +10,10 @@ namespace {
 
 // Each thread keeps a checkpoint for every line, and the user interface has to take all of their results.
 constexpr std::size_t kMaxMapThreads = 8;
-// About 100 ms of work for each thread, which outlasts a repaint.
-constexpr std::size_t kStepsPostedPerThread = 20'000;
+// About 200 ms of work for each thread, which lasts until the next look at their results.
+constexpr std::size_t kStepsPostedPerThread = 40'000;
 constexpr std::size_t kMinCellsPerThread = 4;
-constexpr std::size_t kMaxCellsPerThread = 64;
+constexpr std::size_t kMaxCellsPerThread = 100;
 
 }  // namespace
 

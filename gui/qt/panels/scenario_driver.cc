@@ -43,11 +43,13 @@ void ScenarioDriver::apply(const std::string& action) {
 void ScenarioDriver::schedule() {
   // A long command processes events too, and the work waits for its end.
   constexpr int kWhileBusyMillis = 100;
+  // Each look at the threads' results repaints the map, which takes a core from them.
+  constexpr int kPollMillis = 70;
   const ScenarioPanels& panels = session_->scenario_panels();
   if (!panels.has_work()) return;
   if (!panels.waits_for_threads()) return slice_.start(session_->is_busy() ? kWhileBusyMillis : 0);
   // During a drag, a timer that started over with each event would never fire.
-  if (!slice_.isActive()) slice_.start(kThreadPollMillis);
+  if (!slice_.isActive()) slice_.start(kPollMillis);
 }
 
 }  // namespace orrery::gui

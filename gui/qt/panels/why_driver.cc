@@ -39,8 +39,9 @@ void WhyDriver::apply(const std::string& action) {
 void WhyDriver::schedule() {
   // A long command processes events too, and the tests wait for its end.
   constexpr int kBusyMillis = 100;
+  constexpr int kPollMillis = 30;
   const Explainer& explainer = session_->explainer();
-  const int pause = explainer.waits_for_thread() ? kThreadPollMillis : 0;
+  const int pause = explainer.waits_for_thread() ? kPollMillis : 0;
   if (explainer.has_work()) slice_.start(session_->is_busy() ? kBusyMillis : pause);
   if (!explainer.model().is_playing) return playback_.stop();
   if (!playback_.isActive()) playback_.start(explainer.link_millis());

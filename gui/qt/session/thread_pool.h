@@ -8,9 +8,6 @@
 
 namespace orrery::gui {
 
-// The time between two looks at what the threads have done. Each look repaints a panel.
-inline constexpr int kThreadPollMillis = 30;
-
 // Both return null if the system refuses the threads.
 std::unique_ptr<WorkerThreads> start_threads(std::size_t count);
 std::unique_ptr<WorkerThreads> start_thread_per_core(std::size_t max_count);

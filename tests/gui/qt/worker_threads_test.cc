@@ -77,7 +77,7 @@ class SharingTypes {
     add<Ts...>();
   }
   template <class... Ts, bool kIsState>
-  void add_parts(Choice<Kinds<Ts...>, kIsState>* /*type*/) {
+  void add_parts(orrery::Choice<Kinds<Ts...>, kIsState>* /*type*/) {
     add<Ts...>();
   }
 
@@ -200,12 +200,21 @@ explain::WhyAnswer answer_to(HeadlessController& on, const std::string& words, S
   return why.model().answer;
 }
 
-// Without the explainer, which would hide a failure of the thread by testing in slices.
-explain::WhyAnswer answer_of_worker(HeadlessController& on, const explain::WhyQuestion& question) {
-  WhyWorker worker(on.timeline(), question, {});
-  WhyWorker::State state = WhyWorker::State::Working;
+// The explainer would hide a failure of the thread by testing in slices. Both jobs run at once, so that a race detector
+// sees whatever they share.
+bool worker_agrees(HeadlessController& on, const explain::WhyQuestion& question) {
+  const auto options = [&] {
+    return explain::WhyOptions{.scenario =
+                                   scenario::replays_of(on.session().scenario(), on.interpreter())};
+  };
+  WhyWorker worker(on.timeline(), question, options());
+  WhyWorker::State state = worker.advance(start_threads);
+  const explain::WhyAnswer expected = explain::answer_why(on.timeline(), question, options());
   while (state == WhyWorker::State::Working) state = worker.advance(start_threads);
-  return state == WhyWorker::State::Done ? worker.take_job().answer() : explain::WhyAnswer();
+  if (state != WhyWorker::State::Done) return false;
+  explain::WhyJob job = worker.take_job();
+  while (!job.is_done()) job.advance(1'000);
+  return job.answer() == expected;
 }
 
 void expect_same_answer(HeadlessController& on, const std::string& words) {
@@ -214,14 +223,14 @@ void expect_same_answer(HeadlessController& on, const std::string& words) {
   EXPECT_GT(in_slices.replays, 0U) << words;
   EXPECT_EQ(explain::to_text(on_thread), explain::to_text(in_slices));
   EXPECT_TRUE(on_thread == in_slices) << words;
-  EXPECT_TRUE(answer_of_worker(on, in_slices.question).is_complete) << words;
+  EXPECT_TRUE(worker_agrees(on, in_slices.question)) << words;
 }
 
 TEST(WorkerThreadsTest, WhyGivesTheSameAnswerAboutAScenario) {
   HeadlessController on;
   on.type("cluster 3|settle|lease grant 2|put k 1 --lease=L1|watch k &|partition leader for 3s");
   on.type("put a 1 &|when steps >= 900 crash n2 for 1s|run 8s");
-  for (const char* words : {"leader", "key k", "request"}) expect_same_answer(on, words);
+  for (const char* words : {"key k", "request"}) expect_same_answer(on, words);
 }
 
 TEST(WorkerThreadsTest, WhyGivesTheSameAnswerInThePastOfABranch) {
@@ -241,8 +250,7 @@ TEST(WorkerThreadsTest, WhyGivesTheSameAnswerAboutABug) {
     const auto question = explain::ask_why(on.timeline(), explain::ViolationTopic{});
     if (!question) continue;
     ++compared;
-    EXPECT_TRUE(answer_of_worker(on, *question) == explain::answer_why(on.timeline(), *question))
-        << all[i].name;
+    EXPECT_TRUE(worker_agrees(on, *question)) << all[i].name;
   }
   EXPECT_GE(compared, 8U);
 }

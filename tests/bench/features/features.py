@@ -151,7 +151,7 @@ def lab(given: Input) -> Case:
 
 
 def recorded_scenario(given: Input) -> Case:
-    return Case([f"load {given.recording()}", "scenario"])
+    return Case(["scenario convert"], [f"load {given.recording()}"])
 
 
 def margin(given: Input) -> Case:
@@ -185,12 +185,13 @@ FEATURES = {
     "mark-edit": Feature("marks", (20, 200), lambda one: Case(EDIT, one.marked_puts()), DEBUGGERS),
     "mark-export": Feature("marks", (10, 100), lambda one: Case([":marks"], one.marked_puts()), ("window",)),
     "share": Feature("keys", (200, 2_000), share, SUBCOMMAND),
-    "lab": Feature("commands", (30, 300), lab, SUBCOMMAND),
+    "lab": Feature("commands", (30, 300), lab, (*SUBCOMMAND, "window")),
     "recording": Feature("requests", (100, 1_000), recorded_scenario, WITH_FILES),
     "margin": Feature("keys", (20, 200), margin, DEBUGGERS),
     "why": Feature("faults", (10, 100), lambda one: Case(["why leader"], [*one.faults(), "settle"]), DEBUGGERS),
     # The faults, the moments of a put and the steps of a trial each grow with the members.
     "map-members": Feature("members", (3, 9), lambda one: Case(["outcomes"], ["put a 1"], one.size), DEBUGGERS, 3),
+    "map-panel": Feature("members", (3, 9), lambda one: Case([":map"], ["put a 1"], one.size), ("window",), 3),
     "map-leases": Feature("leases", (2, 20), lambda one: Case(["outcomes"], [*one.keep_alives(), "put a 1"]), DEBUGGERS),
     "save-load": Feature("keys", (200, 2_000), save_and_load, WITH_FILES),
     "open": Feature("lines", (300, 3_000), lambda one: Case([f":open {one.script()}"]), ("window",)),

@@ -1,9 +1,8 @@
 // Types lines into a real window for tests/bench/features/run. It reads them from standard input, and answers an empty
-// line with "done", or with the first error since the last one. `:open FILE` opens a file as the File menu does,
-// and `:marks` draws the marks as their export does.
+// line with "done", or with the first error since the last one. `:open FILE` and `:lab FOLDER` open those as the File
+// menu does, `:map` opens "What could go wrong?", and `:marks` draws the marks as their export does.
 #include <iostream>
 #include <string>
-#include <string_view>
 #include <unistd.h>
 
 #include <QApplication>
@@ -13,15 +12,19 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/window/main_window.h"
 #include "gui/session/figure/slide_export.h"
+#include "gui/session/scenario_panels.h"
 
 namespace orrery::gui {
 namespace {
 
 // Returns the error, or an empty string.
 std::string type_line(MainWindow& window, Session& session, const std::string& line) {
-  constexpr std::string_view kOpen = ":open ";
-  if (line.starts_with(kOpen))
-    return window.open(q(line.substr(kOpen.size()))) ? "" : "the file does not open";
+  if (line.starts_with(":open ") || line.starts_with(":lab "))
+    return window.open(q(line.substr(line.find(' ') + 1))) ? "" : "the file does not open";
+  if (line == ":map") {
+    session.scenario_panels().apply("outcomes open");
+    return session.scenario_panels().map_model().problem;
+  }
   if (line == ":marks") {
     const auto files = session.files()
                            .share_marks("svg", course::SharedData::All)

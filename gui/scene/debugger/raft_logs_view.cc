@@ -734,9 +734,11 @@ class LogPainter {
     const auto content = contents_.find(key_of(entry));
     if (content == contents_.end()) {
       const std::string label = look.refused ? "\u00d7" + term : term;
-      const std::string kind = !is_two_line_cell() ? ""
-                                                   : canvas_.fitting({entry_kind(entry), ""},
-                                                                     at.width() - 2, Face::Small);
+      // A mark's ring lies on the cell's edge, and must not touch the word.
+      const std::string kind =
+          !is_two_line_cell()
+              ? ""
+              : canvas_.fitting({entry_kind(entry), ""}, at.width() - px(5), Face::Small);
       const Rect upper =
           kind.empty() ? at : Rect(at.left(), at.centre().y() - px(12), at.width(), px(12));
       const std::string both = label + " " + entry_kind(entry);

@@ -93,6 +93,13 @@ class DiagramPainter {
     return std::move(picture_);
   }
 
+  std::optional<std::size_t> moments_in_a_row() const {
+    const auto grid = grids_.find(kTimeGrid);
+    if (grid == grids_.end()) return std::nullopt;
+    const std::size_t count = columns_in_a_row(grid->second);
+    return count < grid->second.columns ? std::optional(count) : std::nullopt;
+  }
+
  private:
   // The most that a band, or a grid, needs in any step.
   struct Needs {
@@ -347,6 +354,27 @@ class DiagramPainter {
   std::map<std::string, std::pair<Rect, const DiagramCell*>> places_;  // by ID
 };
 
+// A band that wrapped by itself would put its later moments before another band's earlier ones.
+void continue_moments(Diagram& diagram, std::size_t in_a_row) {
+  const auto is_timed = [](const DiagramBand& band) { return band.grid == kTimeGrid; };
+  for (auto first = std::ranges::find_if(diagram, is_timed); first != diagram.end();) {
+    const auto end = std::find_if_not(first, diagram.end(), is_timed);
+    Diagram later(first, end);
+    for (DiagramBand& band : std::ranges::subrange(first, end))
+      std::erase_if(band.cells, [&](const DiagramCell& cell) { return cell.column >= in_a_row; });
+    for (DiagramBand& band : later) {
+      band.id += " continued";
+      band.detail = "continued";
+      std::erase_if(band.cells, [&](const DiagramCell& cell) { return cell.column < in_a_row; });
+      for (DiagramCell& cell : band.cells) *cell.column -= in_a_row;
+    }
+    if (std::ranges::all_of(later, [](const DiagramBand& band) { return band.cells.empty(); }))
+      return;
+    later.front().begins_group = true;
+    first = diagram.insert(end, later.begin(), later.end());
+  }
+}
+
 // Null if the diagram lacks this band.
 const DiagramBand* twin_of(const DiagramBand& band, const Diagram& other) {
   const auto found = std::ranges::find_if(other, [&](const DiagramBand& one) {
@@ -410,9 +438,19 @@ std::string diagram_text(const Diagram& diagram) {
   return out;
 }
 
+std::optional<std::size_t> moments_in_a_row(std::vector<Diagram> diagrams, double width,
+                                            const Metrics& metrics) {
+  for (Diagram& diagram : diagrams)
+    std::erase_if(diagram, [](const DiagramBand& band) { return band.grid != kTimeGrid; });
+  return DiagramPainter(diagrams, width, metrics).moments_in_a_row();
+}
+
 std::vector<Picture> draw_diagrams(std::vector<Diagram> diagrams, double width,
                                    const Metrics& metrics) {
   match_bands(diagrams);
+  if (const auto in_a_row = moments_in_a_row(diagrams, width, metrics)) {
+    for (Diagram& diagram : diagrams) continue_moments(diagram, *in_a_row);
+  }
   DiagramPainter painter(diagrams, width, metrics);
   std::vector<Picture> out;
   out.reserve(diagrams.size());

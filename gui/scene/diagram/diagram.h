@@ -56,6 +56,9 @@ struct DiagramBand {
 
 using Diagram = std::vector<DiagramBand>;
 
+// The columns of this grid are moments. If they do not fit, all of its bands continue together, as staves do.
+inline constexpr const char* kTimeGrid = "lanes";
+
 // Gives this tone to what `other` lacks in its band of the same label.
 void mark_differences(Diagram& diagram, const Diagram& other, DiagramCell::Tone tone);
 // Harm may be that something is not there. So a band without harm gets a cell for what only `correct` has in it.
@@ -64,6 +67,10 @@ void add_missing_cells(Diagram& diagram, const Diagram& correct);
 bool mark_cells(Diagram& diagram, std::string_view text, DiagramCell::Tone tone);
 // A line for each band.
 std::string diagram_text(const Diagram& diagram);
+
+// How many columns of kTimeGrid fit in a row; nothing if all do.
+std::optional<std::size_t> moments_in_a_row(std::vector<Diagram> diagrams, double width,
+                                            const Metrics& metrics);
 
 // Draws the diagrams of one figure, so that a band, a party or a column has the same place in all that have it.
 std::vector<Picture> draw_diagrams(std::vector<Diagram> diagrams, double width,

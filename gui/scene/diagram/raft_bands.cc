@@ -288,7 +288,7 @@ Diagram message_bands(const BandSource& source) {
 Diagram lane_bands(const BandSource& source) {
   Diagram out;
   for (const char* lane : {"sync-watchers", "commit", "compact", "apply"}) {
-    if (source.has(lane)) out.push_back({.label = lane, .detail = "goroutine", .grid = "lanes"});
+    if (source.has(lane)) out.push_back({.label = lane, .detail = "goroutine", .grid = kTimeGrid});
   }
   const std::uint32_t no = source.member();
   const char* const lock = source.has("watch-mutex") ? "mutex" : "lock";

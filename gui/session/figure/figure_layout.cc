@@ -48,7 +48,8 @@ std::vector<FigurePane> lay_out_frame(std::span<const FigureFrame> frames, const
   double left = is_beside ? std::ceil(kDiagramBesideCode * metrics.percent / 100)
                           : drawing_width(sides, width, metrics);
   std::vector<scene::Picture> pictures = scene::draw_diagrams(diagrams, left, metrics);
-  if (is_beside && cuts_a_label(pictures, metrics)) {
+  if (is_beside &&
+      (cuts_a_label(pictures, metrics) || scene::moments_in_a_row(diagrams, left, metrics))) {
     is_beside = false;
     left = width;
     pictures = scene::draw_diagrams(diagrams, left, metrics);

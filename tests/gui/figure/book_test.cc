@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <regex>
 #include <set>
 
@@ -208,6 +209,23 @@ TEST(Diagram, KeepsItsPartiesAndBandsInPlace) {
   for (const FigureControl& step : figure.controls()) {
     ASSERT_TRUE(figure.use(step.index));
     EXPECT_EQ(places(), opening) << step.label;
+  }
+}
+
+TEST(Diagram, ReadsItsMomentsInTheirOrderAtAnyWidth) {
+  Figure figure = open_story(book_folder() + "/../figures/book/handover.figure").value();
+  const std::size_t rule = figure.controls().size() - 1;
+  ASSERT_TRUE(figure.use(rule - 1) && figure.use(rule));
+  for (const double width : {340, 700, 1'046}) {
+    std::map<std::string, scene::Point> first;
+    const scene::Picture picture = figure.draw(width).front().picture;
+    for (const scene::Shape& shape : picture.shapes)
+      first.try_emplace(shape.text, shape.at.centre());
+    const scene::Point move = first.at("move");
+    const scene::Point notify = first.at("notify");
+    const bool is_in_later_row = move.y() > notify.y();
+    EXPECT_TRUE(move.x() > notify.x() || is_in_later_row) << width;
+    EXPECT_TRUE(width < 1'000 || !is_in_later_row) << width;
   }
 }
 

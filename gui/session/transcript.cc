@@ -1,6 +1,8 @@
 #include "gui/session/transcript.h"
 
 #include <algorithm>
+#include <array>
+#include <string_view>
 
 #include "script/console/syntax/command_table.h"
 
@@ -16,7 +18,10 @@ bool is_request_for_data(const script::CommandBody& command, bool lists_results)
   if (name == "put" || name == "del") return given.is_on("--prev-kv");
   if (name == "user" || name == "role") return given.has("get") || given.has("list");
   if (name == "txn") return !lists_results;
-  return name != "compaction" && name != "watch";
+  // What these print is the events of watches, which the views show.
+  constexpr auto kOfWatches =
+      std::to_array<std::string_view>({"watch", "pause", "resume", "cancel"});
+  return name != "compaction" && !std::ranges::contains(kOfWatches, name);
 }
 
 }  // namespace

@@ -95,6 +95,19 @@ const StateChange* main_change(const ShownChanges& changes) {
   });
 }
 
+const StateChange* cancellation_of_named_watcher(const Scene& scene) {
+  const narration::NamedItem* named = scene.evidence.find(narration::NamedItem::Kind::Watcher);
+  if (named == nullptr || named->member != scene.member || scene.hides_commit) return nullptr;
+  for (const StateChange& change : recent_changes(scene, ChangeTopic::Group, scene.now.steps())) {
+    const auto* moved = change.as<narration::WatcherMoved>();
+    if (moved->to == watch::Place::Compacted && change.member == scene.member &&
+        change.progress.restarts == scene.now.member(scene.member).restarts() &&
+        watch::to_text(moved->watcher) == named->text)
+      return &change;
+  }
+  return nullptr;
+}
+
 std::optional<watch::WatcherKey> changed_watcher(const StateChange& change) {
   if (const auto* moved = change.as<narration::WatcherMoved>()) return moved->watcher;
   const auto* delivered = change.as<narration::WatchDelivered>();

@@ -26,6 +26,9 @@ std::optional<watch::WatcherKey> changed_watcher(const narration::StateChange& c
 // How long the watcher had been in the group that it left, if it got there by a recent move.
 std::optional<Nanos> time_in_old_group(const Scene& scene, const narration::StateChange& move);
 
+// The move by which a compaction canceled the watcher that the sentence names; null if there is none, or no recent one.
+const narration::StateChange* cancellation_of_named_watcher(const Scene& scene);
+
 // Whether a watcher of the shown member has changed its group since the write of this revision began.
 bool has_watcher_moved_since(const Scene& scene, std::int64_t revision);
 

@@ -93,11 +93,16 @@ CardLine outcome(const client::Call& call) {
           .text = revised ? text("OK, revision {}", header->revision) : "OK"};
 }
 
-// The newest that is open, else the newest that has ended.
-const client::Watch* last_watch(const client::Client& client) {
+// The one that the headline names, else the newest that is open, else the newest that has ended.
+const client::Watch* shown_watch(const Scene& scene, std::uint32_t no,
+                                 const client::Client& client) {
+  const narration::NamedItem* named = scene.evidence.find(narration::NamedItem::Kind::Watcher);
   const client::Watch* out = nullptr;
-  for (const auto& [no, watch] : client.watches()) {
+  for (const auto& [number, watch] : client.watches()) {
     if (watch.program != 0) continue;
+    if (named != nullptr && watch.via == named->member &&
+        watcher_ref(scene.now, no, watch).text == named->text)
+      return &watch;
     if (out == nullptr || !has_ended(watch) || has_ended(*out)) out = &watch;
   }
   return out;
@@ -451,7 +456,7 @@ ClientCard card_of_client(const Scene& scene, std::uint32_t no) {
   const std::uint32_t via = talks_to(client);
   if (via != 0) out.of = text("client of n{}", via);
   const bool is_current = is_current_client(scene, no);
-  const client::Watch* watch = last_watch(client);
+  const client::Watch* watch = shown_watch(scene, no, client);
   if (watch != nullptr && has_ended(*watch) && (call != nullptr || !is_current)) watch = nullptr;
   // A controller's writes must not hide how old its cache is.
   const auto* program = client.programs().last();

@@ -130,7 +130,7 @@ class TreePainter {
     if (sim::find_running(scene_.now, scene_.member) == nullptr) return draw_down();
     if (members_with_watchers(scene_.now).empty() && members_with_watchers(scene_.before).empty()) {
       return draw_empty_view(scene_, "No watcher watches a range.",
-                             "This tree holds prefix and range watches.", "");
+                             "This tree holds prefix and range watches.", "no ranges");
     }
     find_subject();
     if (move_) return draw_move();
@@ -479,6 +479,13 @@ class TreePainter {
     return out;
   }
 
+  // A small tree may take the room that all its labels need, also those beside the lookup's path.
+  double uncut_box() const {
+    if (size_of(root_) >= kSmallTree || scene_.view.zoom != 0) return 0;
+    return std::min(narrowest_box(counting(size_of(root_), nodes_[root_].first)),
+                    px(kTreeBoxWidth + 50));
+  }
+
   void lay_out(const std::vector<std::size_t>& wanted, const Rect& area, Size box, double gap) {
     const double levels = std::max(1.0, std::floor((area.height() - px(3)) / (box.height() + gap)));
     box_ = box;
@@ -565,7 +572,8 @@ class TreePainter {
         scene_.view.zoom <= 0 && (wanted.size() < kSmallTree || !moves_.empty());
     const double tight = may_shrink ? std::min(wide, narrowest_box(wanted)) : wide;
     const double narrow = std::clamp(px(kNarrowTreeBox), tight, wide);
-    for (const double width : {wide, (wide + narrow) / 2, narrow, tight}) {
+    for (const double width :
+         {std::max(wide, uncut_box()), wide, (wide + narrow) / 2, narrow, tight}) {
       if (fits_whole(area, {width, high})) return TreeFit::Whole;
     }
     // A folded tree needs longer edges, on which the counts of its hidden nodes lie.

@@ -14,7 +14,6 @@ namespace {
 constexpr double kAxisFold = 16;
 constexpr double kNarrowAxisColumn = 24;
 constexpr double kWideAxisColumn = 96;
-constexpr std::int64_t kFirstWrite = 2;  // revision 1 is the empty store
 
 }  // namespace
 
@@ -35,8 +34,9 @@ RevisionAxis::RevisionAxis(Canvas& canvas, const Rect& area, const AxisContent& 
       newest_(content.newest),
       compacted_(content.compacted),
       gap_(canvas.px(kAxisFold)) {
+  const double room = area.width() - (content.slots < newest_ - 1 ? gap_ : 0);
   step_ = std::max(canvas.text_width(std::to_string(newest_), Face::DenseStrong) + canvas.px(8),
-                   std::clamp(area.width() / static_cast<double>(content.slots) - 1e-6,
+                   std::clamp(room / static_cast<double>(content.slots) - 1e-6,
                               canvas.px(kNarrowAxisColumn), canvas.px(kWideAxisColumn)));
   choose(content.wanted);
   now_ = area.left();
@@ -96,7 +96,11 @@ void RevisionAxis::draw_ground() const {
 
 void RevisionAxis::draw_keys(const Rect& line, const backend::Backend& backend,
                              BytesView prefix) const {
+  const auto fits = [&](const std::string& label) {
+    return canvas_.text_width(label, Face::MonoSmall) <= step_ - canvas_.px(5);
+  };
   std::map<double, std::string> labels;
+  std::map<std::string, Bytes> keys;  // by label
   for (const auto& [revision, x] : columns_) {
     const std::vector<mvccpb::KeyValue> changes = changes_of(backend, revision, 2);
     if (changes.empty()) continue;
@@ -104,8 +108,10 @@ void RevisionAxis::draw_keys(const Rect& line, const backend::Backend& backend,
     const bool has_prefix = key.size() > prefix.size() && key.starts_with(prefix);
     labels[x] = key_text(key.substr(has_prefix ? prefix.size() : 0)) +
                 (changes.size() > 1 ? ",\u2026" : "");
+    const std::size_t slash = labels[x].rfind('/');
+    if (!fits(labels[x]) && slash != std::string::npos) labels[x].replace(0, slash, "\u2026");
     // Keys that are cut to a few letters would all look alike.
-    if (canvas_.text_width(labels[x], Face::MonoSmall) > step_ - canvas_.px(5)) return;
+    if (!fits(labels[x]) || keys.try_emplace(labels[x], key).first->second != key) return;
   }
   for (const auto& [x, label] : labels) {
     canvas_.write(Rect(x, line.top(), step_, line.height()), label, Color::Muted, Face::MonoSmall,

@@ -10,6 +10,8 @@
 
 namespace orrery::scene {
 
+inline constexpr std::int64_t kFirstWrite = 2;  // revision 1 is the empty store
+
 // Names the axis at the right end of `line`, after the prefix that the rows' keys leave out.
 void draw_axis_title(Canvas& canvas, const Rect& line, BytesView prefix);
 

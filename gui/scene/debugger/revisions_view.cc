@@ -9,6 +9,7 @@
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/changes/change_marks.h"
+#include "gui/scene/changes/change_text.h"
 #include "gui/scene/comparisons/comparison_text.h"
 #include "gui/scene/debugger/compaction_bar.h"
 #include "gui/scene/debugger/compared_revisions_view.h"
@@ -156,7 +157,8 @@ class RevisionPainter {
         canvas_(scene),
         footer_(canvas_),
         links_(link_selection(scene)),
-        window_(scene, links_) {}
+        window_(scene, links_),
+        cancellation_(cancellation_of_named_watcher(scene)) {}
 
   Picture draw() {
     if (window_.backend() == nullptr) {
@@ -437,6 +439,13 @@ class RevisionPainter {
     return window_.newest() > window_.newest_before() ? window_.newest() : 0;
   }
 
+  // A headline about a canceled watcher names the compaction's revision, and no record.
+  ViewCaption caption_of_change() const {
+    if (cancellation_ == nullptr) return change_caption(scene_, ChangeView::Revisions);
+    const auto [title, detail] = describe_change(*cancellation_);
+    return {text("{} {}", title, detail), Color::Bad};
+  }
+
   std::int64_t read_revision() const {
     const auto* read =
         window_.change() == nullptr ? nullptr : window_.change()->as<narration::RevisionRead>();
@@ -559,7 +568,8 @@ class RevisionPainter {
                        : is_written && record.state != KeyRecord::State::Missing,
         .related = record.revision == links_.revision && links_.has_key(row.key)};
     RecordRole role = marks.role_of(row, record);
-    if (record.revision == subject_revision() && read_revision() == 0 && !is_scanning(window_))
+    if (record.revision == subject_revision() && read_revision() == 0 && !is_scanning(window_) &&
+        cancellation_ == nullptr)
       role = RecordRole::Taken;
     // A read returns no tombstone.
     if (role == RecordRole::Taken && record.tombstone && read_revision() != 0 &&
@@ -761,7 +771,7 @@ class RevisionPainter {
   void draw_footer() {
     draw_tools();
     const ViewCaption key = name_key();
-    const ViewCaption change = change_caption(scene_, ChangeView::Revisions);
+    const ViewCaption change = caption_of_change();
     const ViewCaption reason = comparison_caption(scene_.comparison);
     const Color color = is_alarming() ? Color::Bad : Color::Text;
     const ViewCaption notice{notice_.empty() ? "" : notice_.front(), color};
@@ -802,6 +812,7 @@ class RevisionPainter {
   ViewFooter footer_;
   SelectionLinks links_;
   RevisionWindow window_;
+  const narration::StateChange* cancellation_;
   Bytes prefix_;
   std::vector<std::string> notice_;
   RevisionGrid grid_;

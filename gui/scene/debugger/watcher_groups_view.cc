@@ -38,6 +38,7 @@ constexpr double kSectionGap = 20;
 constexpr double kTallestWatcherRow = 72;
 constexpr double kWatcherIndent = 24;     // leaves room for the arrow of a move
 constexpr std::size_t kFewWatchers = 24;  // more are folded in any panel
+constexpr std::ptrdiff_t kIdleWatchersWorthFolding = 3;
 constexpr std::size_t kLabeledGaps =
     3;  // watchers that get a tall row for the writes that they missed
 constexpr std::int64_t kLastRow = 1 << 30;  // keeps sums of row numbers within 32 bits
@@ -54,10 +55,43 @@ bool has_stalled_stream(const Scene& scene) {
   return compared<ChannelRoom>(scene) != nullptr;
 }
 
+// Whether the headline is about a watcher that has missed a write, is not synced, or has just changed its group.
+bool has_watcher_in_trouble(const WatcherList& list) {
+  return std::ranges::any_of(list.sections | std::views::join, [](const WatcherLine& line) {
+    return line.is_named && (line.has_missed || line.relevance == WatcherRelevance::Moved ||
+                             line.watcher->place != watch::Place::Synced);
+  });
+}
+
+// Beside a watcher in trouble, the idle ones get no row. Step neither folds them nor brings them back. Returns whether
+// they are folded.
+bool fold_idle_watchers(const Scene& scene, WatcherList& list) {
+  const ViewState& view = scene.view;
+  if (!view.opened.empty() || !view.filter.empty() || view.row || view.zoom < 0) return false;
+  const auto is_idle = [](const WatcherLine& line) {
+    return line.relevance == WatcherRelevance::None;
+  };
+  std::vector<WatcherLine>& synced = list.sections.front();
+  const Framing* held = scene.held_framing();
+  const bool folds = held != nullptr
+                         ? !held->columns.empty()
+                         : has_watcher_in_trouble(list) &&
+                               std::ranges::count_if(synced, is_idle) >= kIdleWatchersWorthFolding;
+  if (folds) std::erase_if(synced, is_idle);
+  return folds;
+}
+
+std::size_t listed_watchers(const WatcherList& list) {
+  return static_cast<std::size_t>(std::ranges::distance(list.sections | std::views::join));
+}
+
 NaturalSize natural_size_of_watchers(const Scene& scene) {
   const server::VolatileState* memory = sim::find_running(scene.now, scene.member);
-  const std::size_t count = memory == nullptr ? 0 : memory->watches.watchers().size();
+  std::size_t count = memory == nullptr ? 0 : memory->watches.watchers().size();
   if (count == 0 || count > kFewWatchers) return {};
+  WatcherOwners owners(scene.now, scene.member);
+  WatcherList list = list_watchers(scene, link_selection(scene), owners, count);
+  if (fold_idle_watchers(scene, list)) count = listed_watchers(list);
   const double scale = scene.metrics.percent / 100.0;
   const double rest = kAxisNumbers + kAxisParts + 3 * kSectionHeader + kGhostLine + kCaptionBand +
                       kToolsLine + 4 + (has_stalled_stream(scene) ? kTallBuffers : 0);
@@ -88,6 +122,7 @@ class WatcherPainter {
     list_ = list_watchers(
         scene_, links_, owners_,
         scrolled + 1 + static_cast<std::size_t>(canvas_.height() / px(kTightestWatcherRow)));
+    is_focused_ = fold_idle_watchers(scene_, list_);
     lay_out_rows();
     lay_out_columns();
     if (shown_.empty()) {
@@ -100,7 +135,7 @@ class WatcherPainter {
     record_framing();
     if (shown_.empty() && members_with_watchers(scene_.now).empty()) {
       canvas_.picture().mark_empty();
-      return canvas_.finish({});
+      return canvas_.finish("no watchers");
     }
     return canvas_.finish(counted(list_.totals[0] + list_.totals[1] + list_.totals[2], "watcher"));
   }
@@ -190,8 +225,10 @@ class WatcherPainter {
   }
 
   void lay_out_rows() {
-    const auto count = static_cast<double>(
-        std::accumulate(list_.matching.begin(), list_.matching.end(), std::size_t{0}));
+    const auto count =
+        static_cast<double>(is_focused_ ? listed_watchers(list_)
+                                        : std::accumulate(list_.matching.begin(),
+                                                          list_.matching.end(), std::size_t{0}));
     const double tight = px(kTightWatcherRow);
     const double free = hand_out_height(count, tight);
     // The rows move closer together before one of them is folded.
@@ -337,13 +374,27 @@ class WatcherPainter {
 
   // -- Drawing
 
+  // The revision at which the columns begin, if all fit. With the idle watchers, their part of the history is folded.
+  std::int64_t first_revision(const std::vector<std::int64_t>& wanted) const {
+    std::int64_t out = is_focused_ ? newest_revision(*memory_) : kFirstWrite;
+    for (const std::int64_t revision : wanted) {
+      if (revision > 0) out = std::min(out, revision);
+    }
+    return out;
+  }
+
   // A short history has wide columns. After a step they keep their width, as long as they suffice.
-  std::int64_t axis_slots() {
+  AxisContent axis_content() {
+    AxisContent out{newest_revision(*memory_), compacted(), 0, wanted_revisions()};
+    const std::int64_t first = first_revision(out.wanted);
+    const std::int64_t needed = out.newest + 1 - first;
     const Framing* held = scene_.held_framing();
-    const std::int64_t needed = newest_revision(*memory_) - 1;
     const bool holds = held != nullptr && held->slots >= needed;
-    return canvas_.picture().framing.slots =
-               holds ? held->slots : std::max<std::int64_t>(3, needed + needed / 4);
+    Framing& framing = canvas_.picture().framing;
+    framing.slots = out.slots =
+        holds ? held->slots : std::max<std::int64_t>(3, needed + needed / 4);
+    if (is_focused_) framing.columns = {first};
+    return out;
   }
 
   void draw_axis(const RevisionAxis& axis) {
@@ -382,7 +433,7 @@ class WatcherPainter {
     for (const ShownWatcher& one : shown_) bottom += height_of(one);
     const RevisionAxis axis(
         canvas_, Rect(Point(axis_left_, px(2)), Point(status_left_ - px(12), bottom - 1)),
-        {newest_revision(*memory_), compacted(), axis_slots(), wanted_revisions()});
+        axis_content());
     draw_axis(axis);
     double y = top_;
     for (std::size_t section = 0; section < section_count(); ++section) {
@@ -440,9 +491,10 @@ class WatcherPainter {
                    {.name = text("{}: {}", look.name, label), .view_action = item.view_action});
     }
     const bool explains = list_.totals[section] > 0 || footer_.has_band();
-    canvas_.write(line,
-                  canvas_.fitting({explains ? look.gloss : "", ""}, line.width() - 1, Face::Small),
-                  Color::Muted, Face::Small);
+    std::vector<std::string> glosses{explains ? look.gloss : "", ""};
+    if (is_focused_ && section == 0 && hidden > 0) glosses = {"the idle ones are folded", ""};
+    canvas_.write(line, canvas_.fitting(glosses, line.width() - 1, Face::Small), Color::Muted,
+                  Face::Small);
     return y + px(kSectionHeader);
   }
 
@@ -654,6 +706,7 @@ class WatcherPainter {
   double status_left_ = 0;
   bool has_bands_ = false;  // otherwise a row outside the synced group says where it is
   bool has_axis_parts_ = false;
+  bool is_focused_ = false;  // the idle watchers are folded
 };
 
 }  // namespace

@@ -15,6 +15,8 @@ namespace {
 constexpr std::size_t kWatchesOfAReader =
     16;  // a client with more is not searched for missed writes
 
+constexpr std::size_t kWatchersComparedByKeys = 64;  // among more, too many may share them
+
 // Collects what a step did to watchers outside their own records: in their channels and at their clients.
 class UpdateCollector {
  public:
@@ -158,8 +160,17 @@ class WatcherLister {
   }
 
   void find_named() {
-    if (WatcherLine* line = note_line(watcher_of_sentence(scene_), WatcherRelevance::Selected))
-      line->is_named = true;
+    WatcherLine* line = note_line(watcher_of_sentence(scene_), WatcherRelevance::Selected);
+    if (line == nullptr) return;
+    line->is_named = true;
+    if (scene_.held_framing() != nullptr || watches_.watchers().size() > kWatchersComparedByKeys)
+      return;
+    const Interval named = interval_of(line->watcher->key, line->watcher->range_end);
+    for (const auto& [watcher_key, watcher] : watches_.watchers()) {
+      const Interval range = interval_of(watcher.key, watcher.range_end);
+      if (named.holds(range.begin) || range.holds(named.begin))
+        note_line(watcher_key, WatcherRelevance::SharesKeys);
+    }
   }
 
   void find_missed_writes() {

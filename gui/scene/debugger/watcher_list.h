@@ -33,7 +33,8 @@ enum class WatcherRelevance : std::uint8_t {
   Selected,
   HasMissed,  // a write between its client's read and its own start
   StillPaused,
-  Shown,  // before the step
+  Shown,       // before the step
+  SharesKeys,  // with the watcher that the sentence names
   None,
 };
 

@@ -104,6 +104,7 @@ StatusWords news_of(const Scene& scene, const ShownWatcher& one) {
     case WatcherRelevance::HasMissed:
     case WatcherRelevance::StillPaused:
     case WatcherRelevance::Shown:
+    case WatcherRelevance::SharesKeys:
     case WatcherRelevance::None: break;
   }
   return backlog_of(scene, one);

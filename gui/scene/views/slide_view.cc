@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <tuple>
 #include <utility>
 
 #include "base/strings/split.h"
@@ -31,6 +32,36 @@ struct SlideFaces {
 constexpr std::array kSlideFaces{SlideFaces{Face::BodyStrong, Face::Body},
                                  SlideFaces{Face::LabelStrong, Face::Label},
                                  SlideFaces{Face::SmallStrong, Face::Small}};
+
+// A view that needs little height moves toward the middle, and leaves its footer at the bottom. It moves by whole
+// eighths of the height, so that a step seldom changes its place.
+Picture lowered(Picture view) {
+  std::vector<Rect> taken;
+  taken.reserve(view.shapes.size());
+  for (const Shape& shape : view.shapes) taken.push_back(shape.at.normalized());
+  std::ranges::sort(taken, {}, &Rect::top);
+  const double height = view.size.height();
+  taken.emplace_back(0, height, 0, 0);
+  double end = taken.front().bottom();
+  double gap = 0;
+  double end_of_drawing = 0;
+  for (const Rect& one : taken) {
+    if (one.top() - end > gap) std::tie(gap, end_of_drawing) = std::pair(one.top() - end, end);
+    end = std::max(end, one.bottom());
+  }
+  const double eighth = height / 8;
+  if (gap < 2 * eighth || end_of_drawing + gap < 6 * eighth) return view;
+  const Point way(0, std::floor(std::floor(gap / 2 / eighth) * eighth));
+  const auto is_drawing = [&](const Rect& at) { return at.centre().y() <= end_of_drawing; };
+  for (Shape& shape : view.shapes) {
+    if (is_drawing(shape.at)) shape.at.translate(way);
+  }
+  for (Item& item : view.items) {
+    if (!item.area.empty() && is_drawing(item.area)) item.area.translate(way);
+    if (item.along != Line()) item.along = item.along.translated(way);
+  }
+  return view;
+}
 
 void place_into(Picture& to, Picture part, Point corner) {
   to.parts = std::move(part.parts);
@@ -191,7 +222,8 @@ Picture draw_slide(const Slide& slide, const DrawSlideView& draw_view, Size size
             Face::LabelStrong);
   Picture out{.size = {size.width(),
                        grows ? std::max(size.height(), column.bottom() + gap) : size.height()}};
-  place_into(out, draw_view({view.width(), view.height() - caption}), {view.left(), top + caption});
+  place_into(out, lowered(draw_view({view.width(), view.height() - caption})),
+             {view.left(), top + caption});
   for (Shape& shape : texts.shapes) out.add(std::move(shape));
   out.items.insert(out.items.end(), texts.items.begin(), texts.items.end());
   return out;

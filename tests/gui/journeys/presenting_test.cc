@@ -180,7 +180,10 @@ TEST_F(PresentingJourney, EachExportKeepsTitlesAndNotesAsText) {
 class WatchLectureJourney : public PresentingJourney {
  protected:
   void type_all(std::initializer_list<const char*> lines) {
-    for (const char* line : lines) type(line);
+    for (const char* line : lines) {
+      type(line);
+      EXPECT_FALSE(shell().console()->shows_transcript()) << line;
+    }
   }
   void step(int times) {
     for (int i = 0; i < times; ++i) click(window().tools().step());
@@ -213,7 +216,7 @@ class WatchLectureJourney : public PresentingJourney {
   void stage_losses() {
     type_all({"as c2: watch /log/ --prefix --slow --small-buffers", "repeat 10 put /log/x line"});
     mark_here("watchers", "A slow reader becomes a victim", "Writes do not wait for it.");
-    type("resume w8");
+    type_all({"resume w8"});
     for (int i = 0; i < 9 && !user_.sentence().contains(u"victims to unsynced"_s); ++i) step_out();
     mark_here("watchers", "The victim has missed writes", "It must catch up like a new watcher.");
     step_out();
@@ -276,6 +279,28 @@ TEST_F(WatchLectureJourney, AnEditReachesAllEightSlidesAndEachKeepsItsCaption) {
   EXPECT_EQ(q(contents(u"lecture.pdf"_s)).count(u"/Type /Page\n"_s), 8);
   export_as("Markdown", u"lecture-report"_s);
   EXPECT_THAT(contents(u"lecture-report/report.md"_s), HasSubstr("del /cfg/mode"));
+}
+
+TEST_F(WatchLectureJourney, WhatIsTriedStandsBesideTheSlidesWatcherAndTakesNoRoomFromIt) {
+  ASSERT_NO_FATAL_FAILURE(stage_catching_up());
+  ASSERT_NO_FATAL_FAILURE(stage_losses());
+  user_.press(Qt::Key_6, Qt::ControlModifier);
+  session().presenter().apply("marks go m7");
+  wait();
+  press_in_row("Try something");
+  type_all({"as c3: watch /job/10.0.0.7/ --prefix --rev=16", "settle"});
+  keep_screen(u"lecture-tried-7"_s);
+  EXPECT_THAT(items("watchers"), ::testing::AllOf(HasSubstr("(w9)"), HasSubstr("(w10)")));
+  session().presenter().apply("marks go m5");
+  wait();
+  press_in_row("Try something");
+  const QSize size = view(u"watchers"_s).size();
+  for (const char* line : {"crash n1", "resume w8", "run 3s"}) {
+    type(line);
+    EXPECT_FALSE(shell().console()->shows_transcript()) << line;
+    EXPECT_EQ(view(u"watchers"_s).size(), size) << line;
+  }
+  keep_screen(u"lecture-tried-5"_s);
 }
 
 TEST_F(PresentingJourney, TheMuseumsTwoBestKnownBugsArePresentedAsTheyAre) {

@@ -54,9 +54,14 @@ void PromptCard::move_choice(int by) {
 }
 
 void PromptCard::place() {
-  const QPoint corner = line_->parentWidget()->mapTo(parentWidget(), QPoint());
+  QPoint corner = line_->parentWidget()->mapTo(parentWidget(), QPoint());
   const int margin = whole(*theme_, kPromptCardMargin);
-  const int wide = std::min(whole(*theme_, kPromptCardWidth), parentWidget()->width() - corner.x());
+  // Above the last row of Scenario are its buttons, so a message stands beside that row.
+  const QRect own(corner, line_->parentWidget()->size());
+  const int widest = whole(*theme_, kPromptCardWidth);
+  const bool is_beside = rows().empty() && parentWidget()->width() - own.right() > widest / 2;
+  if (is_beside) corner = own.bottomRight() + QPoint(margin, 0);
+  const int wide = std::min(widest, parentWidget()->width() - corner.x());
   int high = whole(*theme_, kPromptCardRow) * static_cast<int>(rows().size());
   if (rows().empty()) {
     const QRect room(0, 0, wide - 4 * margin, 0);

@@ -66,6 +66,14 @@ class ScenarioByHand : public ::testing::Test {
   WindowDriver user{QSize(1366, 768)};
 };
 
+TEST_F(ScenarioByHand, TheErrorOfARefusedLineCoversNothingOfThePanel) {
+  enter("as agent: get a");
+  const QWidget& card = *console().line()->card();
+  ASSERT_TRUE(card.isVisible());
+  const PicturePanel& lines = panel("scenario");
+  EXPECT_GE(card.mapToGlobal(QPoint()).x(), lines.mapToGlobal(lines.rect().topRight()).x());
+}
+
 TEST_F(ScenarioByHand, ChangesMovesPastesAndDeletesLines) {
   click("scenario", "1. cluster 3");
   click("scenario", "Edit this line");

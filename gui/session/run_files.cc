@@ -53,6 +53,17 @@ bool is_narrated(const script::Script& script) {
       [](const script::ScriptBlock& block) { return !block.comments.empty(); });
 }
 
+// The headline of a script that ends with a wait is the one that typing the line would give.
+void report_last_line(Controller& host) {
+  const auto& lines = host.branch().commands;
+  if (lines.empty() || lines.back().at + 1 >= host.position()) return;
+  const auto command = script::parse_command_text("", lines.back().line);
+  if (!command || script::arguments_of(command->body, "run") == nullptr) return;
+  host.narrator().forget_move();
+  host.narrator().report_main_event(lines.back().at);
+  host.notify(FrontEnd::Change::Cursor);
+}
+
 // Keys as Kubernetes stores them, with updates and a deletion, and watchers whose ranges overlap.
 constexpr std::array kExampleCluster{
     "cluster 3",
@@ -265,6 +276,7 @@ Result<bool> RunFiles::open_scenario(const script::Script& script, const std::st
       unedited_document(std::move(run), {.name = origin_of_file(file).name, .key = file});
   next.shows_scenario = *is_whole;
   host_.switcher().begin(std::move(next));
+  report_last_line(host_);
   return is_whole;
 }
 

@@ -71,6 +71,14 @@ TEST_P(HeadlineAfterACommand, ALostLeaseComesBeforeTheEndOfThePartitionThatCostI
   EXPECT_THAT(after("partition n1 for 9s|run 12s").text, ::testing::HasSubstr("ease"));
 }
 
+TEST_P(HeadlineAfterACommand, AnOpenedScriptReportsWhatItsLastWaitBroughtAbout) {
+  ASSERT_TRUE(on_.files().open(
+      {on_.write("lease.crank",
+                 "cluster 3\nsettle\nlease grant 4\nput svc/a up --lease=L1\n"
+                 "lease keep-alive L1 --endpoints=n1\npartition n1 for 9s\nrun 12s\n")}));
+  EXPECT_THAT(after("").text, ::testing::HasSubstr("ease"));
+}
+
 TEST_P(HeadlineAfterACommand, AWriteBetweenAGetAndAWatchIsHarm) {
   on_.type("cluster 3|settle|put j/0 a|as c2: get j/ --prefix|put j/1 b|settle");
   EXPECT_THAT(after("as c2: watch j/ --prefix").text,

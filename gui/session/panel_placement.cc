@@ -1,6 +1,7 @@
 // Except for the four views, a panel with nothing to show is absent. It appears with a command, never during a step or
-// Play, and then stays for the run. A view that the headline needs covers the least needed one. In a lab, in a layout
-// that the user has rearranged, and for routine steps, a link beside the headline offers that view instead.
+// Play, and then stays for the run. The two views of watchers shrink to a strip instead. A view that the headline needs
+// covers the least needed one. In a lab, in a layout that the user has rearranged, and for routine steps, a link beside
+// the headline offers that view instead.
 #include "gui/session/panel_placement.h"
 
 #include <algorithm>
@@ -13,6 +14,7 @@
 #include "gui/session/explainer.h"
 #include "gui/session/panel_action.h"
 #include "gui/session/scenario_panels.h"
+#include "narration/run_reader.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::gui {
@@ -50,6 +52,23 @@ std::vector<std::string> absent_panels(const ShownPanels& shown, bool is_steppin
   return out;
 }
 
+// A client keeps its watches after they have ended, so the end of the branch tells of all.
+bool has_watch_on_branch(const sim::Timeline& timeline) {
+  const sim::World end = narration::recorded_world(timeline, branch_of(timeline).length());
+  return std::ranges::any_of(end.clients(),
+                             [](const auto& client) { return !client.second->watches().empty(); });
+}
+
+// The strips open with the command that starts a watch, so that nothing moves when a step creates its watcher.
+std::vector<std::string> strip_panels(const Controller& controller, const ShownPanels& shown) {
+  std::vector<std::string> out{"watchers", "interval-tree"};
+  const bool are_empty =
+      std::ranges::all_of(out, [&](const std::string& one) { return is_listed(shown.empty, one); });
+  if (!are_empty || (shown.is_fixed && shown.strips.empty())) return {};
+  const bool stays = controller.is_stepping() && !shown.strips.empty();
+  return stays || !has_watch_on_branch(controller.timeline()) ? out : std::vector<std::string>();
+}
+
 // A guest only covers, because the room of an absent panel would resize the others.
 std::string room_for_guest(const ShownPanels& shown, const std::vector<std::string>& absent) {
   const auto spare = std::ranges::find_if(kSparePanels, [&](std::string_view one) {
@@ -70,7 +89,9 @@ std::string view_beside_source(const ShownPanels& shown, const narration::Eviden
 
 std::vector<std::string> visible_panels(std::vector<std::string> front,
                                         const PanelPlacement& placement) {
-  std::erase_if(front, [&](const std::string& one) { return is_listed(placement.absent, one); });
+  std::erase_if(front, [&](const std::string& one) {
+    return is_listed(placement.absent, one) || is_listed(placement.strips, one);
+  });
   if (!placement.guest.empty()) std::ranges::replace(front, placement.room, placement.guest);
   return front;
 }
@@ -161,6 +182,7 @@ PanelPlacement place_panels(const Controller& controller, const ShownPanels& sho
       out.offered_panel = view.name;
     }
   }
+  if (out.guest.empty()) out.strips = strip_panels(controller, shown);
   const std::vector<std::string> visible = visible_panels(shown.front, out);
   for (const std::string& panel : visible) {
     const std::uint32_t missed = missed_member(controller, shown, panel);

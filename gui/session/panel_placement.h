@@ -1,6 +1,6 @@
-// Decides for both front ends which panels are absent, which one is framed, and where a view goes that the headline
-// needs and the layout lacks. It also decides which view is large, and what Why? and the map cover. The layout itself
-// is never changed.
+// Decides for both front ends which panels are absent or only a strip, which one is framed, and where a view goes that
+// the headline needs and the layout lacks. It also decides which view is large, and what Why? and the map cover. The
+// layout itself is never changed.
 #pragma once
 
 #include <cstdint>
@@ -18,11 +18,13 @@ class Controller;
 
 struct ShownPanels {
   std::vector<std::string> front = {};  // the panel in front of each stack
-  // Those that are alone in their stack and have had nothing to show in this run, unless the user has opened them.
+  // Those that are alone in their stack and have had nothing to show in this run, not even a guest, unless the user has
+  // opened them.
   std::vector<std::string> empty = {};
   // Those that the user has opened or has left behind a tab. They stay where they are.
   std::vector<std::string> kept = {};
   std::vector<std::string> absent = {};  // until now
+  std::vector<std::string> strips = {};  // until now
   // No view may cover one, because the user has arranged them or a lab's text talks about them.
   bool is_fixed = false;
   std::uint32_t member = 0;  // that the views of one member show
@@ -30,6 +32,9 @@ struct ShownPanels {
 
 struct PanelPlacement {
   std::vector<std::string> absent = {};
+  // A row of these shrinks to their headers. The panels of the row above it then lie one above the other, because the
+  // views have more use for width than for height.
+  std::vector<std::string> strips = {};
   std::string guest = {};  // a view that is shown only for this headline
   std::string room = {};   // the panel whose place it takes
   // A link beside the headline to evidence that is not shown: "Show Leases", "Show n3".

@@ -87,6 +87,8 @@ class SavedLayout : public ::testing::Test {
     DockArea* dock_area = window->shell().dock_area();
     for (const std::string& name : std::vector(dock_area->placement().absent))
       dock_area->raise_panel(q(name));
+    for (const std::string& name : std::vector(dock_area->placement().strips))
+      dock_area->raise_panel(q(name));
     WindowDriver::settle();
     return window;
   }

@@ -89,10 +89,12 @@ Json placement(PageSession& session, const Json& question) {
                                   .empty = question.value("empty", Names()),
                                   .kept = question.value("kept", Names()),
                                   .absent = question.value("folded", Names()),
+                                  .strips = question.value("strips", Names()),
                                   .is_fixed = question.value("fixed", false),
                                   .member = question.value("member", 0U)});
   return {
       {"folded", placed.absent},
+      {"strips", placed.strips},
       {"guest", placed.guest},
       {"room", placed.room},
       {"offer", placed.offer},

@@ -66,7 +66,7 @@ interface LayoutNode { kind: 'stack' | 'row' | 'column'; share: number; panels: 
 interface Layout { name: string; root: LayoutNode; host: string; focus: string; granularity: string; text_percent: number; no_cover: Cover;
   scenario_share: number; max_stacks_when_cramped: number; has_program: boolean }
 interface Cover { root: LayoutNode | null; answer: string; why_share: number; width_with_scenario: number; width_with_opened_scenario: number }
-interface Placement { folded: string[]; guest: string; room: string; offer: string; offered_panel: string; framed: string }
+interface Placement { folded: string[]; strips: string[]; guest: string; room: string; offer: string; offered_panel: string; framed: string }
 interface OpenRun { id: number; name: string; edited: boolean; current: boolean; lab: boolean }
 interface Sentence { text: string; why: string; tone: number }
 interface WhyState { open: boolean; working: boolean; hint: string; featured: string[]; of_violation: boolean; tick_after: number }

@@ -12,7 +12,7 @@ const kSidePanels = ['lab', 'narration', 'why'];
 // Where the panels share one stack, the tabs of these lists come after those of the views.
 const kListPanels = ['breakpoints', 'pinned', 'next-steps'];
 /** @type {Placement} */
-const kNoPlacement = { folded: [], guest: '', room: '', offer: '', offered_panel: '', framed: '' };
+const kNoPlacement = { folded: [], strips: [], guest: '', room: '', offer: '', offered_panel: '', framed: '' };
 /** @type {Cover} */
 const kNoCover = { root: null, answer: '', why_share: 0, width_with_scenario: Infinity, width_with_opened_scenario: 0 };
 
@@ -306,6 +306,11 @@ class PanelHost {
   /** @type {(node: LayoutNode) => string[]} */
   static namesIn = (node) => PanelHost.stacksIn(node).flatMap(({ panels }) => panels);
 
+  /** @param {LayoutNode} node */
+  isStrip(node) {
+    return PanelHost.namesIn(node).every((name) => this.placement.strips.includes(name) && !this.opened.has(name));
+  }
+
   /**
    * @param {LayoutNode} node
    * @returns {LayoutNode[]} The node without its absent panels and with the guest, unless nothing is left of it.
@@ -314,6 +319,10 @@ class PanelHost {
     const { folded, guest, room } = this.placement;
     if (node.kind !== 'stack') {
       const parts = node.parts.flatMap((part) => this.placed(part));
+      // A row without a share is a strip. The row above it becomes a column.
+      if (node.kind === 'column' && parts.length === 2 && !this.isStrip(parts[0]) && this.isStrip(parts[1])) {
+        return [{ ...node, parts: [{ ...parts[0], kind: parts[0].kind === 'row' ? 'column' : parts[0].kind }, { ...parts[1], share: 0 }] }];
+      }
       return parts.length ? [{ ...node, parts }] : [];
     }
     const panels = node.panels.length === 1 && folded.includes(node.panels[0]) ? [] : [...node.panels];
@@ -387,6 +396,7 @@ class PanelHost {
   area(node) {
     const element = node.kind === 'stack' ? this.stack(node) : make('div', { className: `split-${node.kind}` }, ...node.parts.map((one) => this.area(one)));
     element.style.flexGrow = String(node.share);
+    element.classList.toggle('strip', node.share === 0);
     return element;
   }
 
@@ -436,8 +446,9 @@ class PanelHost {
     const { run } = this;
     if (at('run').hidden || !run.stand) return;
     const request = ++this.requests;
-    // Only its picture tells when an absent panel has something to show.
-    const panels = [...this.panels.values()].filter((panel) => panel.isVisible || this.placement.folded.includes(panel.name));
+    // Only its picture tells when an absent panel or a strip has something to show.
+    const waiting = [...this.placement.folded, ...this.placement.strips];
+    const panels = [...this.panels.values()].filter((panel) => panel.isVisible || waiting.includes(panel.name));
     const front = panels.filter(({ isVisible }) => isVisible).map(({ name }) => name);
     /** @type {[PanelsAnswer | null, ...unknown[]]} */
     const [answer] = await Promise.all([run.wait(run.core.ask('panels', { chosen: run.chosen, pinned: run.pinned, front, touched: this.touched })),
@@ -462,14 +473,17 @@ class PanelHost {
     const fixed = this.side.has('lab') || stacks.length === 1;
     // A lab or an address that names its view keeps it.
     const enlarges = front.includes('previews') && !this.layout.focus;
+    const { folded, strips } = this.placement;
     /** @type {Placement & {enlarged?: string} | null} */
     const answer = this.cover.root ? kNoPlacement
-      : await this.run.wait(this.run.core.ask('placement', { front, empty, kept, fixed, enlarges, folded: this.placement.folded, member: members.revisions }));
+      : await this.run.wait(this.run.core.ask('placement', { front, empty, kept, fixed, enlarges, folded, strips, member: members.revisions }));
     const { enlarged = '', ...placement } = { ...answer ?? this.placement };
     // The core says this only once, so it counts even if the rest is outdated.
     if (enlarged && !this.cover.root && !front.includes(enlarged)) await this.enlarge(enlarged);
     if (request !== this.requests || !placement.folded || JSON.stringify(placement) === JSON.stringify(this.placement)) return;
     this.placement = placement;
+    // Otherwise a strip would open and close with each guest.
+    if (placement.room) this.filled.add(placement.room);
     this.render();
   }
 }

@@ -26,8 +26,8 @@ constexpr double kEdge = 0.25;          // share of a card's size in which a dro
 constexpr QSize kWindowSize(560, 420);
 
 // The row or column that the splitter divides.
-Area& divided_area(Area& root, const Splitter& seam) {
-  Area* out = &root;
+const Area& divided_area(const Area& root, const Splitter& seam) {
+  const Area* out = &root;
   for (const int part : seam.way) out = &out->parts[static_cast<std::size_t>(part)];
   return *out;
 }
@@ -113,9 +113,9 @@ void DockArea::set_link(const QString& name, const HeaderLink& link) {
 
 void DockArea::set_placement(const PanelPlacement& placement) {
   const PanelPlacement old = std::exchange(placement_, placement);
-  if (old.absent == placement.absent && old.guest == placement.guest && old.room == placement.room)
-    return show_frame();
-  follow_plan();
+  const bool has_same_places = old.absent == placement.absent && old.strips == placement.strips &&
+                               old.guest == placement.guest && old.room == placement.room;
+  has_same_places ? show_frame() : follow_plan();
 }
 
 bool DockArea::is_absent(const QString& name) const {
@@ -142,10 +142,26 @@ bool DockArea::is_hidden(const Area& area) const {
                              [this](const Area* stack) { return is_absent(stack->front); });
 }
 
+bool DockArea::is_strip(const Area& area) const {
+  return std::ranges::all_of(stacks_in(area), [this](const Area* stack) {
+    return stack->panels.size() == 1 && !opened_.contains(stack->front) &&
+           std::ranges::contains(placement_.strips, stack->front.toStdString());
+  });
+}
+
+// Without a share, an area gets only its least height.
+void DockArea::shrink_strips(Area& column) const {
+  if (column.parts.size() != 2 || is_strip(column.parts.front()) || !is_strip(column.parts.back()))
+    return;
+  column.parts.back().share = 0;
+  if (column.parts.front().kind == Area::Kind::Row) column.parts.front().kind = Area::Kind::Column;
+}
+
 // Rows and columns stay even with one part, so that a splitter's path leads to the same one in the layout.
 void DockArea::apply_placement(Area& area) const {
   std::erase_if(area.parts, [this](const Area& part) { return is_hidden(part); });
   for (Area& part : area.parts) apply_placement(part);
+  if (area.kind == Area::Kind::Column) shrink_strips(area);
   const QString guest = q(placement_.guest);
   if (guest.isEmpty() || area.front != q(placement_.room)) return;
 
@@ -179,7 +195,7 @@ Least DockArea::least() const {
   return [this](const Area& stack) {
     const bool is_pinned = !stack.front.isEmpty() && faces_.at(stack.front).is_pinned;
     return QSize(whole(*theme_, is_pinned ? kLeastPinnedWidth : kLeastWidth),
-                 whole(*theme_, kLeastHeight));
+                 whole(*theme_, is_strip(stack) ? kCardHeadHeight : kLeastHeight));
   };
 }
 
@@ -261,6 +277,10 @@ void DockArea::show_cards() {
   const Area shown = shown_root();
   const DockGeometry geometry = lay_out_plan(shown, content_bounds(), gap(), least());
   seams_ = maximized_.isEmpty() ? geometry.seams : std::vector<Splitter>();
+  // A strip has no height to drag. A click on its title opens it.
+  std::erase_if(seams_, [&](const Splitter& seam) {
+    return divided_area(shown, seam).parts.back().share == 0;
+  });
   used_ = geometry.stacks.front().stack->panels.isEmpty() ? 0 : geometry.stacks.size();
   while (cards_.size() < used_) cards_.push_back(make_card(this));
   QStringList previewed;

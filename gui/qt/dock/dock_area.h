@@ -24,7 +24,8 @@ class DockArea : public QWidget {
   void set_subtitle(const QString& name, const QString& subtitle);
   void set_link(const QString& name, const HeaderLink& link);
 
-  // Leaves out the absent panels, frames one, and shows the guest in its room. The layout keeps their places and sizes.
+  // Leaves out the absent panels, shrinks the strips, frames one panel, and shows the guest in its room. The layout
+  // keeps their places and sizes.
   void set_placement(const PanelPlacement& placement);
   const PanelPlacement& placement() const { return placement_; }
   bool is_absent(const QString& name) const;
@@ -78,6 +79,8 @@ class DockArea : public QWidget {
  private:
   void follow_plan();
   bool is_hidden(const Area& area) const;
+  bool is_strip(const Area& area) const;
+  void shrink_strips(Area& column) const;
   void apply_placement(Area& area) const;
   std::vector<Area*> shown_parts(Area& area) const;
   void keep_guest();

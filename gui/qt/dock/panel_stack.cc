@@ -21,7 +21,6 @@
 namespace orrery::gui {
 namespace {
 
-constexpr double kHeadHeight = 31;
 constexpr double kCardCorner = 8;
 constexpr double kBesideWord = 11;
 constexpr double kSignSide = 24;
@@ -64,7 +63,7 @@ QSize CardSign::sizeHint() const {
   const double icon = icon_ == Icon::None ? 0 : scaled(*theme_, 14);
   return {static_cast<int>(metrics.horizontalAdvance(text()) + icon +
                            2 * scaled(*theme_, kBesideWord) + 1),
-          whole(*theme_, kHeadHeight)};
+          whole(*theme_, kCardHeadHeight)};
 }
 
 void CardSign::paintEvent(QPaintEvent*) {
@@ -228,7 +227,7 @@ void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace
   maximize_->setAccessibleName(action);
   maximize_->setToolTip(action);
   lay_out();
-  if (content_ != nullptr) content_->show();
+  if (content_ != nullptr) content_->setVisible(isWindow() || height() > head_height());
 }
 
 // Subtitles change at every step, so a new subtitle alone repaints nothing but itself.
@@ -241,7 +240,7 @@ void PanelStack::show_header(const PanelFace& front) {
 }
 
 int PanelStack::head_height() const {
-  return whole(*theme_, kHeadHeight);
+  return whole(*theme_, kCardHeadHeight);
 }
 
 CardSign* PanelStack::tab(const QString& panel) const {

@@ -15,6 +15,8 @@
 
 namespace orrery::gui {
 
+inline constexpr double kCardHeadHeight = 31;  // of a card. units: pixels at 100 %
+
 // A link in a panel's header, such as the member chooser.
 struct HeaderLink {
   QString text = {};

@@ -158,6 +158,7 @@ ShownPanels WindowShell::shown_panels() {
   const DockLayout plan = dock_area_->plan();
   const bool may_hide = !covered_plan_ && dock_area_->maximized().isEmpty();
   ShownPanels out{.absent = dock_area_->placement().absent,
+                  .strips = dock_area_->placement().strips,
                   .is_fixed = !may_hide || has_guide_ || rearranged_.contains(layout_),
                   .member = session_->view_members().member_for(MemberTopic::Store)};
   for (const QString& name : dock_area_->opened()) out.kept.push_back(name.toStdString());
@@ -184,6 +185,8 @@ void WindowShell::follow_evidence() {
   PanelPlacement placement = place_panels(*session_, shown_panels());
   // The explainer has chosen its panels for the same evidence.
   if (covered_plan_) placement = {};
+  // Otherwise a strip would open and close with each guest.
+  if (!placement.room.empty()) filled_.insert(q(placement.room));
   headline_->offer_evidence(q(placement.offer));
   dock_area_->set_placement(placement);
 }

@@ -134,6 +134,29 @@ TEST_F(QuietWindow, SteppingMovesNoPanelAndFramesOne) {
   EXPECT_TRUE(card(u"revisions"_s).is_framed());
 }
 
+TEST_F(QuietWindow, TheViewsOfWatchersAreStripsUntilAWatchOrAClickOpensThem) {
+  const auto is_strip = [&] {
+    return card(u"watchers"_s).height() == card(u"watchers"_s).head_height() &&
+           !view(u"interval-tree"_s).isVisible();
+  };
+  run({"cluster 3", "put a 1"});
+  EXPECT_TRUE(is_strip());
+  EXPECT_GT(card(u"raft-logs"_s).width(), 2 * card(u"watchers"_s).width());
+  keep_picture();
+  run({"watch a &"});
+  EXPECT_FALSE(is_strip());
+  run({"cluster 3", "lease grant 60"});
+  run({"put a 1"});
+  EXPECT_FALSE(is_strip()) << "a guest has needed the room";
+  run({"cluster 3"});
+  shell().dock_area()->close_panel(u"next-steps"_s);
+  run({"put a 1"});
+  EXPECT_TRUE(is_strip());
+  click(card(u"watchers"_s).tab(u"watchers"_s));
+  run({"put a 2"});
+  EXPECT_TRUE(view(u"watchers"_s).isVisible() && view(u"interval-tree"_s).isVisible());
+}
+
 TEST_F(QuietWindow, APanelThatFillsWhileTheUserStepsWaitsForTheNextCommand) {
   window().show_view(WindowView::Requests);
   run({"until leader != none", "put a 1", "lease grant 50 &"});

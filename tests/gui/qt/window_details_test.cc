@@ -101,7 +101,7 @@ TEST_F(WindowDetails, AWatchFromACompactedRevisionRunsUntilItIsCanceled) {
 }
 
 TEST_F(WindowDetails, WhyTakesTheFocusAndGivesItBackAndTheFocusedPanelIsFramed) {
-  run({"until leader != none", "crash leader", "until leader != none"});
+  run({"until leader != none", "watch a", "crash leader", "until leader != none"});
   const QWidget* before = QApplication::focusWidget();
   EXPECT_EQ(framed_part(), nullptr);
   user_.press(Qt::Key_F4);

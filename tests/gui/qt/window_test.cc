@@ -189,8 +189,11 @@ TEST_F(WindowTest, EveryLayoutShowsItsPanelsAndKeepsTheToolbarInPlace) {
     EXPECT_EQ(places(), before) << layout.name;
     EXPECT_TRUE(shell.timeline()->isVisible() && shell.console()->line()->isVisible());
     const Area root = shell.dock_area()->shown_root();
-    for (const Area* stack : stacks_in(root))
-      EXPECT_TRUE(shell.panel(stack->front)->isVisible()) << layout.name;
+    for (const Area* stack : stacks_in(root)) {
+      const bool is_strip =
+          std::ranges::contains(shell.dock_area()->placement().strips, stack->front.toStdString());
+      EXPECT_EQ(shell.panel(stack->front)->isVisible(), !is_strip) << layout.name;
+    }
   }
 }
 

@@ -98,6 +98,44 @@ TEST_F(SentenceEvidence, ADeniedRequestShowsThePermissionsOverTheLeastNeededPane
   EXPECT_THAT(marked("auth"), HasSubstr("The permission check"));
 }
 
+TEST_F(SentenceEvidence, TheViewsOfWatchersAreStripsUnlessTheBranchHasAWatchOrAGuestNeedsThem) {
+  on_.type("put a 1");
+  EXPECT_THAT(placement("debugger").strips, ::testing::ElementsAre("watchers", "interval-tree"));
+  on_.type("lease grant 60");
+  EXPECT_THAT(placement("debugger").strips, ::testing::IsEmpty());
+  for (const char* line : {"put a 2|watch a &", "settle|jump 1"}) {
+    on_.type(line);
+    EXPECT_THAT(placement("debugger").strips, ::testing::IsEmpty()) << line;
+  }
+}
+
+TEST_F(SentenceEvidence, AClientsCardShowsTheWatchThatTheHeadlineNames) {
+  on_.type("as c2: watch a|as c2: watch b|put a 1 &|until w1.events == 1");
+  EXPECT_THAT(draw_panel(on_, "cluster", {640, 500}).text_twin(),
+              HasSubstr("watches a (1 of 2), received rev 2"));
+}
+
+TEST_F(SentenceEvidence, BesideAWatcherInTroubleTheIdleWatchersOfOtherKeysAreFolded) {
+  on_.type("watch a --via n1|watch b --via n1|watch c --via n1|repeat 9 put c %");
+  on_.type("watch j --prefix --via n1|put j/0 a|as c2: get j/ --prefix|put j/1 b|settle");
+  EXPECT_THAT(draw_panel(on_, "watchers", {640, 440}).text_twin(), HasSubstr("(w3)"));
+  on_.type("as c2: watch j/ --prefix --via n1");
+  EXPECT_THAT(draw_panel(on_, "watchers", {640, 440}).text_twin(),
+              ::testing::AllOf(HasSubstr("synced: 3 more"), HasSubstr("(w4)"), HasSubstr("(w5)"),
+                               Not(HasSubstr("(w3)")), HasSubstr("are folded")));
+}
+
+TEST_F(SentenceEvidence, AShortHistoryIsNotFoldedForAWatchFromRevisionOne) {
+  on_.type("repeat 3 put a %|watch a --rev=1 --via n1 &|until w1.pool == unsynced");
+  EXPECT_THAT(draw_panel(on_, "watchers", {640, 440}).text_twin(), Not(HasSubstr("are folded")));
+}
+
+TEST_F(SentenceEvidence, RevisionsSaysWhichRevisionACanceledWatcherNeeded) {
+  on_.type("repeat 4 put a %|compact 4|watch a --rev=2 --via n1|settle");
+  EXPECT_THAT(draw_panel(on_, "revisions", {640, 440}).text_twin(),
+              HasSubstr("It needs revision 2, which has been compacted."));
+}
+
 TEST_F(SentenceEvidence, ThePanelThatTheHeadlineIsAboutIsFramed) {
   on_.type("put a 1");
   EXPECT_EQ(placement("debugger").framed, "revisions");

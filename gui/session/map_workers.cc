@@ -34,7 +34,7 @@ bool MapWorkers::advance(outcomes::OutcomeMap& map, std::size_t during) {
   const outcomes::CellPlace place = map.next_cells(during, 1).front().place;
   if (cells_until_posting_ == 0 || !posted_.contains(place)) post_next_cells(map, during);
   const auto posted = posted_.find(place);
-  if (!threads_->has_finished(posted->second.ticket)) {
+  if (!threads_->has_finished(posted->second.task_id)) {
     post_next_cells(map, during);
     return false;
   }
@@ -54,7 +54,7 @@ void MapWorkers::post_next_cells(outcomes::OutcomeMap& map, std::size_t during) 
   for (outcomes::MapCell& cell : map.next_cells(during, count)) {
     const auto [posted, is_new] = posted_.try_emplace(cell.place);
     if (!is_new) continue;
-    posted->second.ticket =
+    posted->second.task_id =
         threads_->post([this, cell = std::move(cell), &trial = posted->second.trial](
                            std::size_t thread, const ProgressCallback& progress) {
           trial = play(thread, cell, progress);

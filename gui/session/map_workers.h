@@ -32,7 +32,7 @@ class MapWorkers {
 
  private:
   struct PostedCell {
-    WorkerThreads::Ticket ticket = 0;
+    WorkerThreads::TaskId task_id = 0;
     outcomes::CellTrial trial;  // it belongs to the task until that has finished
   };
 

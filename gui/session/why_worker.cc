@@ -100,7 +100,7 @@ WhyWorker::WhyWorker(sim::Timeline timeline, explain::WhyQuestion question,
 
 WhyWorker::State WhyWorker::advance(StartThreads start_threads) {
   if (!threads_ && !start(start_threads)) return State::Unable;
-  if (!threads_->has_finished(ticket_)) return State::Working;
+  if (!threads_->has_finished(task_id_)) return State::Working;
   threads_.reset();
   return job_ ? State::Done : State::Unable;
 }
@@ -125,7 +125,7 @@ bool WhyWorker::start(StartThreads start_threads) {
                     .finds_faulty_line = options_.finds_faulty_line,
                     .tries_remedies = options_.tries_remedies};
   if (options_.scenario) plain.lines = scenario::plain_lines_of(*options_.scenario);
-  ticket_ = threads_->post(
+  task_id_ = threads_->post(
       [this, plain = std::move(plain)](std::size_t /*thread*/, const ProgressCallback& progress) {
         run(plain, progress);
       });

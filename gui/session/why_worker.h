@@ -74,7 +74,7 @@ class WhyWorker {
   std::optional<explain::WhyJob> job_;
   std::atomic<unsigned> percent_done_ = 0;
 
-  WorkerThreads::Ticket ticket_ = 0;
+  WorkerThreads::TaskId task_id_ = 0;
   std::unique_ptr<WorkerThreads> threads_;  // last, so that they end before what they use
 };
 

@@ -18,7 +18,7 @@ class WorkerThreads {
  public:
   // `thread` is below size(). The callback cancels the task when the threads are destroyed.
   using Task = std::function<void(std::size_t thread, const ProgressCallback& progress)>;
-  using Ticket = std::size_t;
+  using TaskId = std::size_t;
 
   WorkerThreads() = default;
   WorkerThreads(const WorkerThreads&) = delete;
@@ -28,13 +28,13 @@ class WorkerThreads {
 
   virtual std::size_t size() const = 0;
   // Tasks begin in this order.
-  virtual Ticket post(Task task) = 0;
+  virtual TaskId post(Task task) = 0;
   // Once it has returned true, the caller may use what the task has written. A repeated call waits up to a millisecond,
   // so that a loop does not spin. If a task has thrown an exception, this throws it again.
-  virtual bool has_finished(Ticket ticket) = 0;
+  virtual bool has_finished(TaskId task_id) = 0;
 };
 
-// Starts at least one thread and at most `wanted`. Returns null if it cannot.
-using StartThreads = std::unique_ptr<WorkerThreads> (*)(std::size_t wanted);
+// Starts at least one thread and at most `max_count`. Returns null if it cannot.
+using StartThreads = std::unique_ptr<WorkerThreads> (*)(std::size_t max_count);
 
 }  // namespace orrery::gui

@@ -273,13 +273,13 @@ Obstacle member_obstacle(const sim::World& world, std::uint32_t from, NodeId to)
 Obstacle quorum_obstacle(const sim::World& world, std::uint32_t leader) {
   const auto voters = world.member(leader).running().raft.cluster().voters.ids();
   Obstacle all;
-  std::size_t heard = 0;
+  std::size_t reachable = 0;
   for (const NodeId id : voters) {
     const Obstacle one = member_obstacle(world, leader, id);
     add_blockers(all, one);
-    if (one.empty()) ++heard;
+    if (one.empty()) ++reachable;
   }
-  if (heard >= raft::majority_of(voters.size())) return {};
+  if (reachable >= raft::majority_of(voters.size())) return {};
   return obstacle_of(world, std::move(all.blockers));
 }
 

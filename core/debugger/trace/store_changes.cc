@@ -92,9 +92,9 @@ std::int64_t revision_missed_by(const sim::World& world, const client::Call& cal
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, earlier] : client->calls()) {
       if (earlier.invoked > call.invoked) break;
-      const std::int64_t told = revision_told(earlier, call.invoked);
-      missed.last = std::max(missed.last, told);
-      if (missed.contains(told) && shows_change(earlier, keys)) out = std::max(out, told);
+      const std::int64_t reported = revision_told(earlier, call.invoked);
+      missed.last = std::max(missed.last, reported);
+      if (missed.contains(reported) && shows_change(earlier, keys)) out = std::max(out, reported);
     }
   }
   const server::VolatileState* memory = sim::find_furthest(world);

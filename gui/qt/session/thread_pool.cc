@@ -36,18 +36,18 @@ class TrialThreadPool final : public WorkerThreads {
 
   std::size_t size() const override { return threads_.size(); }
 
-  Ticket post(Task task) override {
+  TaskId post(Task task) override {
     const std::scoped_lock lock(mutex_);
-    unfinished_.insert(next_ticket_);
-    queue_.emplace_back(next_ticket_, std::move(task));
+    unfinished_.insert(next_id_);
+    queue_.emplace_back(next_id_, std::move(task));
     has_task_.notify_one();
-    return next_ticket_++;
+    return next_id_++;
   }
 
-  bool has_finished(Ticket ticket) override {
+  bool has_finished(TaskId task_id) override {
     std::unique_lock lock(mutex_);
-    const auto is_over = [&] { return !unfinished_.contains(ticket); };
-    if (std::exchange(last_polled_, ticket) == ticket)
+    const auto is_over = [&] { return !unfinished_.contains(task_id); };
+    if (std::exchange(last_polled_, task_id) == task_id)
       has_result_.wait_for(lock, std::chrono::milliseconds(1), is_over);
     if (failure_) std::rethrow_exception(failure_);
     return is_over();
@@ -60,7 +60,7 @@ class TrialThreadPool final : public WorkerThreads {
     while (true) {
       has_task_.wait(lock, [this] { return is_ending_ || !queue_.empty(); });
       if (is_ending_) return;
-      const auto [ticket, task] = std::move(queue_.front());
+      const auto [task_id, task] = std::move(queue_.front());
       queue_.pop_front();
       lock.unlock();
       std::exception_ptr failure;
@@ -71,7 +71,7 @@ class TrialThreadPool final : public WorkerThreads {
       }
       lock.lock();
       if (!failure_) failure_ = std::move(failure);
-      unfinished_.erase(ticket);
+      unfinished_.erase(task_id);
       has_result_.notify_all();
     }
   }
@@ -79,10 +79,10 @@ class TrialThreadPool final : public WorkerThreads {
   std::mutex mutex_;
   std::condition_variable has_task_;
   std::condition_variable has_result_;
-  std::deque<std::pair<Ticket, Task>> queue_;
-  std::set<Ticket> unfinished_;
-  Ticket next_ticket_ = 0;
-  Ticket last_polled_ = SIZE_MAX;
+  std::deque<std::pair<TaskId, Task>> queue_;
+  std::set<TaskId> unfinished_;
+  TaskId next_id_ = 0;
+  TaskId last_polled_ = SIZE_MAX;
   std::exception_ptr failure_;
   std::atomic<bool> is_ending_ = false;  // a task reads it at every step, without the mutex
   std::vector<std::thread> threads_;

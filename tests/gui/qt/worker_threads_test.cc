@@ -101,8 +101,8 @@ TEST(WorkerThreadsTest, OnlyPlainValuesCrossBetweenThreads) {
 #endif
 
 template <std::size_t kCount>
-std::unique_ptr<WorkerThreads> start_up_to(std::size_t wanted) {
-  return start_threads(std::min(wanted, kCount));
+std::unique_ptr<WorkerThreads> start_up_to(std::size_t max_count) {
+  return start_threads(std::min(max_count, kCount));
 }
 
 TEST(WorkerThreadsTest, EndingThemCancelsTheRunningTaskAndDropsTheOthers) {
@@ -121,9 +121,9 @@ TEST(WorkerThreadsTest, EndingThemCancelsTheRunningTaskAndDropsTheOthers) {
 
 TEST(WorkerThreadsTest, ATasksExceptionReachesTheCaller) {
   const auto threads = start_threads(2);
-  const auto ticket = threads->post(
+  const auto task_id = threads->post(
       [](std::size_t, const ProgressCallback&) { throw std::logic_error("in a task"); });
-  EXPECT_THROW(while (!threads->has_finished(ticket)){}, std::logic_error);
+  EXPECT_THROW(while (!threads->has_finished(task_id)){}, std::logic_error);
 }
 
 // The map of the last line after every cell, as a digest, and then in full.

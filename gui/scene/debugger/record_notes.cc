@@ -100,16 +100,16 @@ std::vector<std::string> compaction_note(const RevisionWindow& window, const Key
     return {};
   const auto next = row.records.upper_bound(record.revision);
   const bool is_replaced = next != row.records.end() && next->first <= at;
-  const char* const fate = record.state == KeyRecord::State::Pending ? "to drop" : "dropped";
+  const char* const drop = record.state == KeyRecord::State::Pending ? "to drop" : "dropped";
   if (is_dropped(record) && record.tombstone) {
-    if (record.revision == at) return {fate};
-    return {text("{}: deleted before {}", fate, at), text("{}: before {}", fate, at), fate};
+    if (record.revision == at) return {drop};
+    return {text("{}: deleted before {}", drop, at), text("{}: before {}", drop, at), drop};
   }
   if (is_dropped(record)) {
-    if (!is_replaced) return {fate};
+    if (!is_replaced) return {drop};
     const char* const verb = next->second.tombstone ? "deleted" : "replaced";
-    return {text("{}: {} at {}", fate, verb, next->first), text("{} at {}", verb, next->first),
-            fate};
+    return {text("{}: {} at {}", drop, verb, next->first), text("{} at {}", verb, next->first),
+            drop};
   }
   if (is_replaced || (record.tombstone && record.revision < at)) return {"kept"};
   if (record.tombstone)

@@ -151,7 +151,7 @@ def lab(given: Input) -> Case:
 
 
 def recorded_scenario(given: Input) -> Case:
-    return Case(["scenario convert"], [f"load {given.recording()}"])
+    return Case(["scenario"], [f"load {given.recording()}"])
 
 
 def margin(given: Input) -> Case:

@@ -110,11 +110,10 @@ std::string_view complaint_about(const client::Call& call) {
 
 std::optional<RankedDifference> ranked_difference(const client::Call& here,
                                                   const client::Call& there,
-                                                  const sim::World* names) {
+                                                  const sim::World& world) {
   const auto worded = [&](Clarity clarity, const std::string& own, const std::string& other) {
     const std::string line = short_line(here.line);
-    const std::string name =
-        text("`{}`", names == nullptr ? line : narration::with_plain_names(line, *names));
+    const std::string name = text("`{}`", narration::with_plain_names(line, world));
     const std::string_view complaint = complaint_about(here);
     return RankedDifference{.clarity = clarity,
                             .when = here.returned.value_or(here.deadline),
@@ -144,7 +143,7 @@ void add_call_differences(const sim::World& world, const client::Client& here,
     if (call.program != 0 || call.login_for_watch != 0) continue;
     const auto twin = twins.lower_bound(short_line(call.line));
     if (twin == twins.end() || twin->first != short_line(call.line)) continue;
-    if (auto found = ranked_difference(call, *twin->second, &world)) {
+    if (auto found = ranked_difference(call, *twin->second, world)) {
       found->what.client = here.no();
       found->what.call = number;
       out.push_back(*std::move(found));
@@ -298,8 +297,9 @@ std::string result_text(const client::Watch& watch) {
               items.size() > 1 ? text(" and {} more", items.size() - 1) : "");
 }
 
-std::optional<ClientDifference> compare_calls(const client::Call& here, const client::Call& there) {
-  auto found = ranked_difference(here, there, nullptr);
+std::optional<ClientDifference> compare_calls(const client::Call& here, const client::Call& there,
+                                              const sim::World& world) {
+  auto found = ranked_difference(here, there, world);
   return found ? std::optional(std::move(found->what)) : std::nullopt;
 }
 

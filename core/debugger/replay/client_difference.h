@@ -31,7 +31,8 @@ std::optional<ClientDifference> first_client_difference(const sim::World& here,
                                                         const sim::World& there);
 
 // Its parts. Of two responses that differ only in their revision, compare_calls() reports that.
-std::optional<ClientDifference> compare_calls(const client::Call& here, const client::Call& there);
+std::optional<ClientDifference> compare_calls(const client::Call& here, const client::Call& there,
+                                              const sim::World& world);
 std::optional<ClientDifference> compare_watches(const client::Watch& here,
                                                 const client::Watch& there);
 // What a client would see if it asked now.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "narration/plain_names.h"
 #include "replay/intervention.h"
 #include "why/question/world_facts.h"
 
@@ -49,8 +50,10 @@ OutcomeCheck check_result(const ResultOutcome& outcome,
 
 std::string command_of(const result::StartedWork& work, const sim::World& world) {
   using Kind = result::StartedWork::Kind;
-  if (work.kind == Kind::Call)
-    return text("`{}`", short_line(find_call(world, work.client, work.call)->line));
+  if (work.kind == Kind::Call) {
+    const std::string line = short_line(find_call(world, work.client, work.call)->line);
+    return text("`{}`", narration::with_plain_names(line, world));
+  }
   return text("{} `{}`", work.kind == Kind::Watch ? "watch" : "program", work.name);
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "narration/plain_names.h"
 #include "replay/checked_world.h"
 #include "replay/client_difference.h"
 #include "replay/intervention.h"
@@ -82,9 +83,10 @@ class RunOutline {
   }
 
   void add_command(const sim::Submit& submit, std::size_t step) {
-    const std::string line = explain::short_line(client::line_of(submit.command));
+    const std::string with_ids = explain::short_line(client::line_of(submit.command));
+    const std::string line = narration::with_plain_names(with_ids, run_.timeline.world());
     RunEvent& event = add(RunEvent::Kind::Command, text("`{}`", line), step);
-    event.key = text("c{} {}", submit.client, line);
+    event.key = text("c{} {}", submit.client, with_ids);
     const client::Client* caller = sim::find_client(run_.timeline.world(), submit.client);
     const std::string* name = client::new_watch_name(submit.command);
     const client::Watch* watch =
@@ -287,9 +289,9 @@ void word_first_revision(std::vector<ComparedRow>& rows, const ComparedRun& own,
   for (ComparedRow& row : rows) {
     if (row.own.client != seen->client || row.own.call != seen->call) continue;
     if (row.differs() || row.other.call == 0) return;
-    const auto found =
-        explain::compare_calls(*client_of_event(own, row.own).calls().find(row.own.call),
-                               *client_of_event(other, row.other).calls().find(row.other.call));
+    const auto found = explain::compare_calls(
+        *client_of_event(own, row.own).calls().find(row.own.call),
+        *client_of_event(other, row.other).calls().find(row.other.call), own.timeline.world());
     if (!found) return;
     row.own.text = found->here;
     row.other.text = found->there;

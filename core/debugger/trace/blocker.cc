@@ -176,21 +176,6 @@ bool causes(const sim::Action& action, const Blocker& blocker) {
          get<sim::Submit>(action).client == no;
 }
 
-bool repairs(const sim::Action& action, const Blocker& blocker) {
-  using Kind = Blocker::Kind;
-  const bool is_off = blocker.kind == Kind::Down || blocker.kind == Kind::NotStarted;
-  if (const auto* start = get_if<sim::Restart>(&action))
-    return is_off && start->member == blocker.at.no;
-  if (const auto* join = get_if<sim::Join>(&action)) return is_off && join->member == blocker.at.no;
-  if (const auto* heal = get_if<sim::HealLink>(&action))
-    return causes(sim::Cut{heal->from, heal->to}, blocker);
-  if (const auto* release = get_if<sim::ReleaseHold>(&action))
-    return causes(sim::Hold{release->what}, blocker);
-  const bool is_setting = blocker.kind == Kind::Paused || blocker.kind == Kind::SlowDisk ||
-                          blocker.kind == Kind::SlowClock || blocker.kind == Kind::DegradedLink;
-  return is_setting && causes(action, blocker);
-}
-
 Obstacle leaderless_obstacle(const sim::World& world, std::uint32_t member) {
   Obstacle out = quorum_obstacle(world, member);
   if (!out.empty()) {
@@ -209,15 +194,14 @@ Obstacle leaderless_obstacle(const sim::World& world, std::uint32_t member) {
     if (id != world.member(member).id()) add_blockers(out, member_obstacle(world, member, id));
   }
   out.text = text("n{} knows of no leader", member);
-  if (!out.blockers.empty())
-    out.text += ", and " + blockers_text(world, out.blockers, Tense::Present);
+  if (!out.blockers.empty()) out.text += ", and " + blockers_text(world, out.blockers);
   return out;
 }
 
 }  // namespace
 
 Obstacle obstacle_of(const sim::World& world, std::vector<Blocker> blockers) {
-  std::string clause = blockers_text(world, blockers, Tense::Present);
+  std::string clause = blockers_text(world, blockers);
   return {std::move(clause), std::move(blockers)};
 }
 
@@ -362,17 +346,6 @@ std::size_t step_behind(const Blocker& blocker, sim::Timeline& timeline, std::si
     return no <= world.member_count() && !world.member(no).up() &&
            world.member(no).restarts() == restarts;
   });
-}
-
-std::size_t step_ending(const Blocker& blocker, const sim::Timeline& timeline, std::size_t position,
-                        std::size_t until) {
-  std::size_t step = position + 1;
-  while (step <= until && !repairs(timeline.action_before(step), blocker)) ++step;
-  if (step > until) return 0;
-  while (blocker.kind == Blocker::Kind::CutLink && step < until &&
-         holds_alternative<sim::HealLink>(timeline.action_before(step + 1)))
-    ++step;
-  return step;
 }
 
 }  // namespace orrery::trace

@@ -45,11 +45,9 @@ struct Obstacle {
   bool empty() const { return text.empty(); }
 };
 
-enum class Tense : std::uint8_t { Present, Past };
 // One clause for blockers that are in force in this world: "n1 is paused and n2 and n3 are down".
-std::string blockers_text(const sim::World& world, const std::vector<Blocker>& blockers,
-                          Tense tense);
-// The blockers, with that clause in the present tense.
+std::string blockers_text(const sim::World& world, const std::vector<Blocker>& blockers);
+// The blockers, with that clause.
 Obstacle obstacle_of(const sim::World& world, std::vector<Blocker> blockers);
 // "n1's apply loop". requires: the member is running
 std::string lane_name(const sim::World& world, std::uint32_t member, const server::LaneId& lane);
@@ -91,9 +89,5 @@ bool is_isolated(const sim::World& world, const server::Address& member);
 // Returns the step that caused a blocker of the world at `position`, or 0 if it was there from the start. `timeline`
 // may gain checkpoints.
 std::size_t step_behind(const Blocker& blocker, sim::Timeline& timeline, std::size_t position);
-// Returns the first step after `position`, up to `until`, that repaired or changed the blocker, or 0. A partition ends
-// with the last link that is healed.
-std::size_t step_ending(const Blocker& blocker, const sim::Timeline& timeline, std::size_t position,
-                        std::size_t until);
 
 }  // namespace orrery::trace

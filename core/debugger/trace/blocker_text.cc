@@ -28,7 +28,7 @@ bool are_all_links_alike(const sim::World& world, const sim::LinkQuality& qualit
 
 class BlockerWording {
  public:
-  BlockerWording(const sim::World& world, Tense tense) : world_(world), tense_(tense) {}
+  explicit BlockerWording(const sim::World& world) : world_(world) {}
 
   SharedClause clause_of(const Blocker& blocker) const {
     using Kind = Blocker::Kind;
@@ -40,9 +40,7 @@ class BlockerWording {
           return {"@ was removed from the cluster", "@ were removed from the cluster", {name}};
         return state(name, "down");
       case Kind::NotStarted:
-        return {text("@ was added and {} not started", verb("has", "had")),
-                text("@ were added and {} not started", verb("have", "had")),
-                {name}};
+        return {"@ was added and has not started", "@ were added and have not started", {name}};
       case Kind::Paused: return state(name, "paused");
       case Kind::HeldLane: return state(lane_name(world_, no, blocker.lane), "held");
       case Kind::Failpoint:
@@ -50,51 +48,43 @@ class BlockerWording {
       case Kind::Defragmenting: return state(name, "defragmenting");
       case Kind::SlowDisk: {
         const std::string rest =
-            text("{} {}", verb("take", "took"),
-                 narration::time_text(world_.member(no).faults().fsync_latency));
+            text("take {}", narration::time_text(world_.member(no).faults().fsync_latency));
         return {"@'s fsyncs " + rest, "the fsyncs of @ " + rest, {name}};
       }
       case Kind::SlowClock:
-        return alone(text("{}'s clock {} at {}% of normal speed", name, verb("runs", "ran"),
-                          world_.clocks().find(no)->pace()));
+        return alone(
+            text("{}'s clock runs at {}% of normal speed", name, world_.clocks().find(no)->pace()));
       case Kind::LostDisk: return alone(name + "'s data was erased or replaced");
       case Kind::CutLink: return cut(blocker.at, blocker.to);
       case Kind::HeldLink: {
-        const std::string held = text("messages from {} to @ {} held", name, verb("are", "were"));
+        const std::string held = text("messages from {} to @ are held", name);
         return {held, held, {to_text(blocker.to)}};
       }
       case Kind::DegradedLink: return degraded(blocker.at, blocker.to);
-      case Kind::UnreadWatch: return alone(text("{} {} stopped reading", name, verb("has", "had")));
+      case Kind::UnreadWatch: return alone(text("{} has stopped reading", name));
     }
     return {};
   }
 
  private:
-  std::string_view verb(std::string_view present, std::string_view past) const {
-    return tense_ == Tense::Present ? present : past;
-  }
-
   static SharedClause alone(const std::string& clause) { return {clause, clause, {}}; }
 
-  SharedClause state(std::string name, std::string_view what) const {
-    return {text("@ {} {}", verb("is", "was"), what),
-            text("@ {} {}", verb("are", "were"), what),
-            {std::move(name)}};
+  static SharedClause state(std::string name, std::string_view what) {
+    return {text("@ is {}", what), text("@ are {}", what), {std::move(name)}};
   }
 
   SharedClause cut(const server::Address& from, const server::Address& to) const {
-    const std::string_view is = verb("is", "was");
     if (!world_.network().is_cut(to, from)) {
-      return {text("the link from {} to @ {} cut", to_text(from), is),
-              text("the links from {} to @ {} cut", to_text(from), verb("are", "were")),
+      return {text("the link from {} to @ is cut", to_text(from)),
+              text("the links from {} to @ are cut", to_text(from)),
               {to_text(to)}};
     }
     for (const server::Address& end : {from, to}) {
       if (from.kind == to.kind && is_isolated(world_, end))
         return state(to_text(end), "partitioned from the other members");
     }
-    return {text("the link between {} and @ {} cut", to_text(from), is),
-            text("{} {} partitioned from @", to_text(from), is),
+    return {text("the link between {} and @ is cut", to_text(from)),
+            text("{} is partitioned from @", to_text(from)),
             {to_text(to)}};
   }
 
@@ -102,13 +92,11 @@ class BlockerWording {
     const sim::LinkQuality& quality =
         world_.network().degraded().find(std::pair(from, to))->quality;
     const auto effect = [&](std::string_view ending) {
-      const std::string adds = tense_ == Tense::Past ? "added" : text("add{}", ending);
-      const std::string loses = tense_ == Tense::Past ? "lost" : text("lose{}", ending);
       std::vector<std::string> parts;
       if (quality.latency != Nanos(0))
-        parts.push_back(text("{} {} of latency", adds, narration::time_text(quality.latency)));
+        parts.push_back(text("add{} {} of latency", ending, narration::time_text(quality.latency)));
       if (quality.loss != 0 && from.kind == to.kind)
-        parts.push_back(text("{} {}% of the messages", loses, quality.loss));
+        parts.push_back(text("lose{} {}% of the messages", ending, quality.loss));
       return narration::format_list(parts);
     };
     if (from.kind == to.kind && are_all_links_alike(world_, quality))
@@ -119,7 +107,6 @@ class BlockerWording {
   }
 
   const sim::World& world_;
-  Tense tense_;
 };
 
 }  // namespace
@@ -134,11 +121,10 @@ std::string lane_name(const sim::World& world, std::uint32_t member, const serve
   return text("n{}'s {} handler", member, is_get ? "get" : server::name_of(handler->request));
 }
 
-std::string blockers_text(const sim::World& world, const std::vector<Blocker>& blockers,
-                          Tense tense) {
+std::string blockers_text(const sim::World& world, const std::vector<Blocker>& blockers) {
   std::vector<SharedClause> clauses;
   for (const Blocker& blocker : blockers) {
-    SharedClause clause = BlockerWording(world, tense).clause_of(blocker);
+    SharedClause clause = BlockerWording(world).clause_of(blocker);
     const auto same = std::ranges::find(clauses, clause.one, &SharedClause::one);
     if (same == clauses.end()) {
       clauses.push_back(std::move(clause));

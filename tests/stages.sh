@@ -47,6 +47,8 @@ row alone nightly - "each changed source file compiles alone, without merged uni
 row window nightly - "without the add-ons and gRPC, the window builds, plays lab 1 and passes its tests" test_window_alone
 row truth nightly - "answers of Why? about random runs have no operand that the recorded states contradict" \
   sample --runs "$root/tests/debugger/why/truth/check.py" "$orrery"
+row verdicts nightly - "what Why? says about another run is true of the edited script, when a new process plays it" \
+  "$root/tests/debugger/why/experiments_test.py" "$orrery"
 row margins nightly - "the two lines of each margin end as Why? says, when a new process plays them" \
   "$root/tests/debugger/why/margins_test.py" "$orrery"
 row transcripts nightly - "300 pasted transcripts of a real bash run the commands that bash ran, or are marked" \

@@ -11,6 +11,7 @@
 #include "gui/session/side_by_side.h"
 #include "gui/session/why_worker.h"
 #include "script/console/debugger/program_links.h"
+#include "script/console/debugger/question_reading.h"
 #include "script/scenario/line_replays.h"
 #include "session/why_report.h"
 #include "sim/invariants/run_invariants.h"
@@ -108,7 +109,9 @@ Result<explain::WhyQuestion> Explainer::choose_question() const {
   const bool is_pin = selected_.kind == scene::Ref::Kind::Member &&
                       (selected_at_ != host_.stand() || host_.narrator().narrates_exact_step());
   if (const auto topic =
-          is_pin || prefers_headline_ ? std::nullopt : scene::topic_of(timeline, selected_)) {
+          is_pin || prefers_headline_
+              ? std::nullopt
+              : scene::topic_of(script::indexed_run(host_.interpreter()), selected_)) {
     if (auto question = explain::ask_why(timeline, *topic)) return question;
   }
   if (harm_ && harm_->at == host_.stand()) return harm_->answer.question;
@@ -266,7 +269,8 @@ void Explainer::offer_questions() {
       host_.scenario_panels().answers(model_.typed.text))
     model_.other_questions.push_back({kFindOutcomeLabel, "why outcome"});
   if ((is_held_ || (prefers_headline_ && explains_violation())) && !model_.chosen) {
-    const bool has_topic = scene::topic_of(host_.timeline(), selected_).has_value();
+    const bool has_topic =
+        scene::topic_of(script::indexed_run(host_.interpreter()), selected_).has_value();
     model_.other_questions.push_back(
         {has_topic ? "Ask about the selection instead" : "Ask about this step instead", "why ask"});
   }
@@ -274,9 +278,12 @@ void Explainer::offer_questions() {
     model_.other_questions.push_back({"Why was an invariant violated?", "why violation"});
 }
 
+bool Explainer::is_at_link() const {
+  return link_ && explain::position_showing(model_.answer.links[*link_]) == host_.position();
+}
+
 void Explainer::changed() {
-  const bool is_there = link_ && model_.answer.links[*link_].step == host_.position();
-  model_.chosen = is_there ? link_ : std::nullopt;
+  model_.chosen = is_at_link() ? link_ : std::nullopt;
   const bool is_beside = other_ && std::ranges::count(featured_, kSideBySidePanel) > 0;
   model_.shown_remedy = is_beside ? other_->switch_command() : "";
   offer_questions();
@@ -295,7 +302,7 @@ void Explainer::follow_cursor() {
     is_held_ = false;
   }
   is_stale_ = !is_held_;
-  if (link_ && model_.answer.links[*link_].step != host_.position()) model_.is_playing = false;
+  if (link_ && !is_at_link()) model_.is_playing = false;
   changed();
 }
 
@@ -303,7 +310,7 @@ void Explainer::follow_selection(const scene::Ref& item) {
   selected_at_ = host_.stand();
   if (std::exchange(selected_, item) == item && item.kind != scene::Ref::Kind::Member) return;
   prefers_headline_ = false;
-  if (item.member != 0) is_link_newer_ = false;
+  if (item.member != 0 || item.kind == scene::Ref::Kind::Request) is_link_newer_ = false;
   if (!is_open_) return;
   is_stale_ = !is_held_;
   changed();
@@ -340,8 +347,7 @@ std::optional<std::size_t> Explainer::find_harm() {
 }
 
 const explain::WhyLink* Explainer::headline_link() const {
-  if (link_ && model_.answer.links[*link_].step == host_.position())
-    return &model_.answer.links[*link_];
+  if (is_at_link()) return &model_.answer.links[*link_];
   return harm_ && harm_->at == host_.stand() ? &harm_->answer.links.back() : nullptr;
 }
 
@@ -356,16 +362,16 @@ bool Explainer::explains_violation() const {
 
 Result<course::SharedRun> Explainer::share(course::SharedData data) {
   if (host_.is_busy()) return LongWork::refusal();
-  course::FileSession asked = host_.session();
+  course::FileSession copy = host_.session();
   // A script is played like a lab, but has no answer to give away.
-  if (host_.lab().number == 0 && !host_.lab().keeps_secret()) asked.interpreter().leave_lab();
-  (void)asked.interpreter().go_to(question_position_.position);
+  if (host_.lab().number == 0 && !host_.lab().keeps_secret()) copy.interpreter().leave_lab();
+  (void)copy.interpreter().go_to(question_position_.position);
   const course::SharedTexts texts{
       .title = host_.switcher().current_run().name,
-      .question = explain::to_text(model_.answer.question.topic, asked.interpreter().world())};
+      .question = explain::to_text(model_.answer.question.topic, copy.interpreter().world())};
   Result<course::SharedRun> out = fail(Errc::Budget);
   host_.work("Copying the run.", [&](const ProgressCallback& progress) {
-    out = course::SharedRun::of(asked, {data, texts, progress});
+    out = course::SharedRun::of(copy, {data, texts, progress});
   });
   return out;
 }

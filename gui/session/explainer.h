@@ -150,6 +150,7 @@ class Explainer {
   void take_answer();
   void list_links();
   void offer_questions();
+  bool is_at_link() const;
   void changed();
 
   // -- explainer_actions.cc

@@ -11,6 +11,7 @@
 #include "gui/session/scenario_panels.h"
 #include "gui/session/side_by_side.h"
 #include "script/console/show/program_tracer.h"
+#include "why/fact_evidence.h"
 #include "why/program_failure.h"
 
 namespace orrery::gui {
@@ -66,14 +67,14 @@ void choose_view(SideBySide& other, std::string_view verb, std::string_view argu
 }
 
 // Returns the command that goes to the step which the other side has shown.
-std::string switch_to(const SideBySide* other, Controller& host, std::size_t asked_at) {
+std::string switch_to(const SideBySide* other, Controller& host, std::size_t question_position) {
   if (other == nullptr) return {};
   // The switch replaces `other`.
   const std::size_t step = other->timeline().position();
   const std::string command = other->switch_command();  // NOLINT(*-unnecessary-copy-initialization)
   // Such a replay ends at the cursor, which has since gone to one of the story's rows.
   if (command.starts_with("without ") && !command.ends_with("--to-end"))
-    host.execute(text("jump {}", asked_at));
+    host.execute(text("jump {}", question_position));
   if (!host.execute(command)) return {};
   return text("jump {}", std::min(step, host.branch().length()));
 }
@@ -191,7 +192,7 @@ std::string Explainer::show_link(std::size_t index) {
   link_ = index;
   is_link_newer_ = true;
   feature_link(link);
-  const std::string command = link.step == host_.position() ? "" : text("jump {}", link.step);
+  const std::string command = is_at_link() ? "" : text("jump {}", explain::position_showing(link));
   changed();
   return command;
 }
@@ -273,7 +274,7 @@ std::string Explainer::what_if(std::size_t step) {
 std::string Explainer::show_other_run(std::size_t row) {
   const explain::Story* story = model_.shown_story();
   if (story == nullptr || row >= story->rows.size() || story->other.command.empty()) return {};
-  const std::string jump = text("jump {}", story->rows[row].link.step);
+  const std::string jump = text("jump {}", explain::position_showing(story->rows[row].link));
   show_beside([other = story->other](const auto&) { return other; });
   if (!is_open_ || !link_) return {};
   link_ = row;
@@ -315,7 +316,8 @@ std::string Explainer::show_beside(const Replay& replay) {
   link_ = model_.answer.links.size() - 1;
   is_link_newer_ = true;
   featured_ = {std::string(kSideBySidePanel)};
-  const std::string command = outcome.step == host_.position() ? "" : text("jump {}", outcome.step);
+  const std::string command =
+      is_at_link() ? "" : text("jump {}", explain::position_showing(outcome));
   changed();
   return command;
 }
@@ -343,6 +345,9 @@ void Explainer::complete(scene::Scene& scene, std::string_view panel) {
     scene.why = &model_;
     scene.causes = scene::cause_markers(model_);
   }
+  // These two show the selected request, and otherwise that of the fact's step.
+  if (overrides_selection() && (panel == "request-trace" || panel == "transaction"))
+    scene.selected = {};
   if (panel != kSideBySidePanel) return;
   if (!other_ && host_.timeline().branches().size() > 1)
     other_ = std::make_unique<SideBySide>(host_, nearest_branch(host_.timeline()));

@@ -14,9 +14,11 @@ namespace orrery::gui {
 std::vector<scene::Choice> Explainer::questions_for(const scene::Ref& item) const {
   constexpr std::size_t kMaxQuestions = 3;
   std::vector<scene::Choice> out;
-  const auto topic = may_answer() ? scene::topic_of(host_.timeline(), item) : std::nullopt;
+  const auto topic =
+      may_answer() ? scene::topic_of(script::indexed_run(host_.interpreter()), item) : std::nullopt;
   if (!topic) return out;
-  for (const explain::Reading& one : explain::questions_about(host_.timeline(), *topic)) {
+  for (const explain::Reading& one :
+       explain::questions_about(script::indexed_run(host_.interpreter()), *topic)) {
     if (out.size() == kMaxQuestions) break;
     out.push_back({.icon = scene::Icon::Question,
                    .label = scene::with_quotes(one.text),
@@ -40,8 +42,10 @@ void Explainer::filter_questions(std::string_view typed) {
   }
   const std::size_t position = position_for_words();
   if (draft.text.empty() || draft.position != position) {
-    script::Interpreter then = host_.interpreter();
-    (void)then.go_to(position);
+    // A copy of the run has to read its requests again.
+    std::optional<script::Interpreter> moved;
+    if (position != host_.position()) (void)moved.emplace(host_.interpreter()).go_to(position);
+    const script::Interpreter& then = moved ? *moved : host_.interpreter();
     draft = {.offered = script::questions_of(then), .world = then.world(), .position = position};
   }
   draft.text = typed;
@@ -77,8 +81,8 @@ void Explainer::ask_in_words(std::string_view typed) {
 void Explainer::ask_reading(scene::TypedQuestion question, std::size_t index) {
   if (index >= question.readings.all.size()) return;
   question.understood = index;
-  auto asked = explain::ask_why(host_.timeline(), question.readings.all[index].topic);
-  ask(std::move(asked), std::move(question));
+  auto found = explain::ask_why(host_.timeline(), question.readings.all[index].topic);
+  ask(std::move(found), std::move(question));
 }
 
 }  // namespace orrery::gui

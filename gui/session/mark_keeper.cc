@@ -16,6 +16,7 @@
 #include "script/console/shell/shell_operators.h"
 #include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
+#include "why/fact_evidence.h"
 
 namespace orrery::gui {
 namespace {
@@ -125,10 +126,11 @@ void MarkKeeper::keep_answer() {
   sim::Timeline there = host_.timeline();
   std::size_t kept = 0;
   for (const explain::WhyLink& link : answer.links) {
-    if (!why.model().is_of_this_run(link) || !there.jump(link.step)) continue;
+    const std::size_t step = explain::position_showing(link);
+    if (!why.model().is_of_this_run(link) || !there.jump(step)) continue;
     ++kept;
     CursorNarration headline =
-        narration_of_step(there, host_.branch_summary(), link.step, narration::Rank::Quiet);
+        narration_of_step(there, host_.branch_summary(), step, narration::Rank::Quiet);
     const std::string title = scene::with_quotes(link.sentence);
     headline.evidence = why.evidence_of(link);
     // The step's own sentence stands beside the title, unless the link is about how things stand.
@@ -138,12 +140,11 @@ void MarkKeeper::keep_answer() {
     script::TimelineMark mark{
         .name = marks.unused_name(),
         .branch = host_.branch().name,
-        .position = link.step,
+        .position = step,
         .title = title,
         .note = scene::with_quotes(link.test),
         .screen = screen_of(marked_view(asked, headline.evidence, there.world()), headline,
-                            link.step - std::min<std::size_t>(link.step, 1), there,
-                            host_.branch_summary())};
+                            step - std::min<std::size_t>(step, 1), there, host_.branch_summary())};
     script::set_automatic_title(mark, title);
     if (&link == &answer.links.back()) {
       mark.note = trimmed(

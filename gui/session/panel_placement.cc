@@ -146,6 +146,13 @@ LayoutCover cover_with_answer(const LayoutSpec& layout, std::string_view panel) 
   return {.root = arrange_answer(layout, panel), .answer = std::string(panel)};
 }
 
+// The view of the chosen fact takes the place of Cluster.
+LayoutCover cover_with_story(const LayoutSpec& layout, const std::vector<std::string>& featured) {
+  LayoutCover out = cover_with_answer(layout, kWhyPanel);
+  if (out.root && !featured.empty()) out.root->parts.back().panels = {featured.front()};
+  return out;
+}
+
 // Between Scenario and the window's edge there is room for two of a link's views. The headline links to its code.
 LayoutCover cover_with_link(const std::vector<std::string>& featured) {
   LayoutNode views{.kind = LayoutNode::Kind::Column, .share = 1};
@@ -223,8 +230,8 @@ LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
     // A story's rows must stay under the pointer, so its width does not depend on the chosen one.
     const bool has_own_views = !featured.empty() && why.model().shown_story() == nullptr;
     if (has_own_views) return cover_with_link(featured);
-    if (layout.name != "debugger") return cover_with_answer(layout, kWhyPanel);
-    const std::string view = view_to_enlarge(controller);
+    if (layout.name != "debugger") return cover_with_story(layout, featured);
+    const std::string view = featured.empty() ? view_to_enlarge(controller) : featured.front();
     return cover_with_link({view.empty() ? "cluster" : view});
   }
   out.has_why_column = why.is_open();

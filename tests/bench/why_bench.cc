@@ -91,7 +91,7 @@ void measure_remedies(benchmark::State& state, const char* lines, const char* wo
   const sim::Timeline& run = console.timeline();
   WhyAnswer answer;
   for (auto _ : state) {
-    WhyJob job(run, ask_why(run, parse_topic(run, words).value()).value());
+    WhyJob job(run, ask_why(run, parse_topic(script::indexed_run(console), words).value()).value());
     while (replays && !job.is_done()) job.advance(2'000);
     answer = job.answer();
   }

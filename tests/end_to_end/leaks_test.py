@@ -228,7 +228,9 @@ def test_users_text_stays_text_in_a_report(orrery, console, tmp_path):
     report = console("cluster 1", "settle", put, "why key '<b>*鍵*' --report")
     prose = report[report.index("## ") : report.index("```")]
     assert "\\<b\\>\\*鍵\\*" in prose
-    assert not re.search("<b>|[\u202e\x9b]", prose)
+    assert not re.search("[\u202e\x9b]", prose)
+    # The picture is a block of code, in which markup means nothing.
+    assert "<b>" not in re.sub(r"\n\n(    .*\n)+", "\n", prose)
     (tmp_path / "run.crank").write_text(script_in(report) + "get '<b>*鍵*' --hex\n")
     assert "\\xe2\\x80\\xae" in orrery("play", "run.crank", "--quiet")
     assert "ключ" in script_in(report)

@@ -41,14 +41,14 @@ struct Operand {
 };
 using Operands = std::vector<Operand>;
 
-// It has no step and no source position, because an edit of the scenario or a new release moves those. An answer of
-// Why? counts among its own facts. trace/fact_identity.h gives the identity that holds in the whole run.
+// It has no step and no source position, because an edit of the scenario or a new release moves those. Only
+// trace/fact_identity.h fills in the line and the occurrence.
 struct FactId {
   std::string line =
       {};  // the label of the scenario's line during which it happened, if there is one
   std::string_view kind = {};    // a literal
   std::string subject = {};      // "L1", "w1", "the put", "n2"
-  std::uint32_t occurrence = 1;  // among the listed facts with the same line, kind and subject
+  std::uint32_t occurrence = 1;  // among the facts with the same line, kind and subject
 
   friend bool operator==(const FactId&, const FactId&) = default;
 };

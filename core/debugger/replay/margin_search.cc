@@ -142,19 +142,19 @@ std::optional<MarginBounds> MarginSearch::bisect(const VariedCause& one,
 std::optional<bool> MarginSearch::survives(const VariedCause& one, const RunChange& change) {
   using Kind = result::ClientResult::Kind;
   const OutcomeCheck without = trials_.result_of(one.without);
-  const auto* asked = get_if<ResultOutcome>(&trials_.goal().question.outcome);
-  if (!is_different(without) || (asked != nullptr && without.result.kind != Kind::Ok))
+  const auto* in_question = get_if<ResultOutcome>(&trials_.goal().question.outcome);
+  if (!is_different(without) || (in_question != nullptr && without.result.kind != Kind::Ok))
     return std::nullopt;
   const OutcomeCheck check = trials_.result_of(change);
   if (!is_different(check) && !is_same(check)) return std::nullopt;
   // An end that is about to come clears a fault, but the scenario is over before it.
   if (can_come_late(trials_.goal().question.outcome) && is_same(check))
-    return check.clause != trials_.control().clause;
-  if (asked == nullptr || is_same(check)) return is_different(check);
-  if (asked->result.kind != Kind::Ok)
+    return check.is_yet_to_come != trials_.control().is_yet_to_come;
+  if (in_question == nullptr || is_same(check)) return is_different(check);
+  if (in_question->result.kind != Kind::Ok)
     return check.result.kind == Kind::Ok && check.result.is_negative == without.result.is_negative;
   const result::ResultChange difference = compare(without.result, check.result);
-  const bool was_only_slow = asked->result.content == without.result.content;
+  const bool was_only_slow = in_question->result.content == without.result.content;
   return difference != result::ResultChange::Different &&
          (!was_only_slow || difference != result::ResultChange::Later);
 }

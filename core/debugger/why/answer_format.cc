@@ -8,6 +8,8 @@
 #include "compat/bug_lookup.h"
 #include "replay/margin_text.h"
 #include "why/answer.h"
+#include "why/answer_chart.h"
+#include "why/chart_text.h"
 #include "why/markdown.h"
 #include "why/program_failure.h"
 #include "why/step_link.h"
@@ -35,12 +37,6 @@ std::vector<std::string> remedy_lines(const Remedy& one) {
   if (!one.limit.empty()) out.push_back("Limit: " + one.limit);
   out.push_back("Price: " + one.price);
   return out;
-}
-
-std::string seconds_text(Nanos time, bool is_fine) {
-  const std::int64_t millis = time.value() / 1'000'000;
-  return is_fine ? text("{}.{:03} s", millis / 1'000, millis % 1'000)
-                 : text("{}.{} s", millis / 1'000, millis % 1'000 / 100);
 }
 
 // The line of a bug, or of a student's mistake, is what the answer is about.
@@ -89,8 +85,7 @@ std::string story_text(const WhyAnswer& answer, const Story& story) {
 // Without a second run, the links are the story.
 std::string chain_text(const WhyAnswer& answer) {
   const std::vector<WhyLink>& links = answer.links;
-  const bool is_fine =
-      !links.empty() && links.back().time - links.front().time < seconds(1).value();
+  const Nanos shown(links.empty() ? 0 : links.back().time - links.front().time);
   const bool opens_with_verdict =
       answer.bug.empty() && answer.rule.empty() && first_mistake(links) == nullptr;
   std::string out;
@@ -98,7 +93,7 @@ std::string chain_text(const WhyAnswer& answer) {
     const std::string line = labeled_line_text(answer, link);
     const bool has_verdict = link.group == FactGroup::Fault && opens_with_verdict;
     if (repeats_opening(link)) continue;
-    out += timed_lines(seconds_text(link.time, is_fine),
+    out += timed_lines(seconds_text(link.time, shown),
                        {link.sentence, line, has_verdict ? "" : link.test});
   }
   return out.empty() ? out : "\n" + out;
@@ -123,6 +118,14 @@ std::string story_markdown(const Story& story) {
   return out + "\n";
 }
 
+// No text of a user can end a block of code that is indented.
+std::string chart_markdown(const WhyAnswer& answer) {
+  std::string out;
+  for (const std::string& line : chart_text(answer))
+    out += line.empty() ? "\n" : text("    {}\n", line);
+  return out.empty() ? out : out + "\n";
+}
+
 }  // namespace
 
 bool repeats_opening(const WhyLink& link) {
@@ -135,8 +138,7 @@ const Remedy* best_remedy(const WhyAnswer& answer) {
 }
 
 std::string time_in(const Story& story, Nanos time) {
-  return seconds_text(
-      time, story.rows.back().link.time - story.rows.front().link.time < seconds(1).value());
+  return seconds_text(time, Nanos(story.rows.back().link.time - story.rows.front().link.time));
 }
 
 std::string other_run_time(const Story& story, const StoryRow& row) {
@@ -254,6 +256,7 @@ std::string to_markdown(const WhyAnswer& answer) {
   for (const std::string& one : answer.verdicts) out += markdown_text(one) + "\n\n";
   for (const Margin& one : answer.margins) out += markdown_text(margin_text(one)) + "\n\n";
   for (const Story& story : answer.stories) out += story_markdown(story);
+  out += chart_markdown(answer);
   std::size_t number = 0;
   for (const WhyLink& link : answer.links) {
     out += text("{}. **{}** (step {}). {}\n", ++number, to_text(link.role), link.step,

@@ -5,6 +5,9 @@
 
 #include "base/text.h"
 #include "replay/margin_text.h"
+#include "replay/replay_source.h"
+#include "replay/scenario_replays.h"
+#include "trace/fact_identity.h"
 
 namespace orrery::explain {
 namespace {
@@ -45,8 +48,9 @@ AnswerJson margin_json(const Margin& margin) {
   return out;
 }
 
-AnswerJson fact_json(const WhyLink& link) {
+AnswerJson fact_json(const WhyLink& link, trace::LastingFacts& identities) {
   const narration::Fact& fact = link.fact;
+  const narration::FactId step_id = identities.identify(link.step);
   const auto place = [](const server::Address& one) {
     return one.no == 0 ? "" : server::to_text(one);
   };
@@ -55,10 +59,10 @@ AnswerJson fact_json(const WhyLink& link) {
     operands[std::string(one.name)] =
         one.type == narration::Operand::Type::Text ? AnswerJson(one.text) : AnswerJson(one.number);
   }
-  return {{"line", fact.id.line},
+  return {{"line", step_id.line},
           {"kind", fact.id.kind},
           {"subject", fact.id.subject},
-          {"occurrence", fact.id.occurrence},
+          {"step_id", trace::to_text(step_id)},
           {"step", link.step},
           {"last_step", fact.last_step},
           {"time", link.time.value()},
@@ -67,6 +71,28 @@ AnswerJson fact_json(const WhyLink& link) {
           {"to", place(fact.to)},
           {"operands", std::move(operands)},
           {"sentence", link.sentence}};
+}
+
+// Without a scenario, the run is one line without a label.
+std::vector<trace::LabeledSteps> labeled_steps(const sim::Timeline& timeline,
+                                               const ScenarioReplays* scenario) {
+  if (scenario == nullptr) return {{.label = "", .end = branch_length(timeline)}};
+  std::vector<trace::LabeledSteps> out;
+  for (const ReplayedLine& one : scenario->lines()) {
+    if (one.steps.end > one.steps.begin)
+      out.push_back({one.row.label, one.steps.begin, one.steps.end});
+  }
+  return out;
+}
+
+AnswerJson facts_json(const WhyAnswer& answer, const sim::Timeline& timeline,
+                      const ScenarioReplays* scenario) {
+  std::vector<WhyLink> facts = all_facts(answer);
+  std::erase_if(facts,
+                [](const WhyLink& one) { return one.fact.id.kind.empty() || one.step == 0; });
+  trace::FactRecord record;
+  trace::LastingFacts identities(timeline, labeled_steps(timeline, scenario), record);
+  return json_list(facts, [&](const WhyLink& one) { return fact_json(one, identities); });
 }
 
 AnswerJson fault_json(const TestedFault& one) {
@@ -143,20 +169,19 @@ AnswerJson remedy_json(const Remedy& one) {
 
 }  // namespace
 
-AnswerJson json_of(const WhyAnswer& answer) {
+AnswerJson json_of(const WhyAnswer& answer, const sim::Timeline& timeline,
+                   const ScenarioReplays* scenario) {
   const auto non_cause = [](const NonCause& one) -> AnswerJson {
     return {{"step", one.step}, {"name", one.name}};
   };
   const auto offer = [](const WhatIfOffer& one) -> AnswerJson {
     return {{"question", one.question}, {"command", one.command}};
   };
-  std::vector<WhyLink> facts = all_facts(answer);
-  std::erase_if(facts, [](const WhyLink& one) { return one.fact.id.kind.empty(); });
   return {{"question", answer.question.text},
           {"step", answer.question.position},
           {"answer", answer.sentence},
           {"links", json_list(answer.links, link_json)},
-          {"facts", json_list(facts, fact_json)},
+          {"facts", facts_json(answer, timeline, scenario)},
           {"not_causes", json_list(answer.non_causes, non_cause)},
           {"notes", json_list(answer.notes, std::identity())},
           {"bug", answer.bug},

@@ -9,7 +9,11 @@ namespace orrery::explain {
 // The keys stay in the order in which a reader needs them.
 using AnswerJson = nlohmann::ordered_json;
 
-AnswerJson json_of(const WhyAnswer& answer);
+class ScenarioReplays;
+
+// The identities of the facts take a walk through the run. The scenario may be null.
+AnswerJson json_of(const WhyAnswer& answer, const sim::Timeline& timeline,
+                   const ScenarioReplays* scenario);
 // On one line, with U+FFFD in the place of invalid UTF-8.
 std::string json_line(const AnswerJson& value);
 

@@ -74,9 +74,7 @@ void add_notes_on_faults(WhyAnswer& answer, const CauseFindings& findings) {
     answer.notes.push_back(verdict_on_substitutes(comparison));
   // An outcome that is about to come counts as the same, but is not quite.
   for (const ComparedFault& one : findings.comparison.with_role(FaultRole::Irrelevant)) {
-    if (!can_come_late(answer.question.outcome) ||
-        one.without.clause == findings.comparison.control.clause)
-      continue;
+    if (one.without.is_yet_to_come == comparison.control.is_yet_to_come) continue;
     answer.notes.push_back(text("Without {}, {}.", name_of(one.what), one.without.clause));
     std::erase_if(cleared,
                   [&](const Intervention& other) { return other.steps == one.what.steps; });

@@ -24,9 +24,9 @@ int rank_of_fact(const WhyLink& link) {
   if (link.is_tested() && link.role == LinkRole::Trigger) return 7;
   if (link.role == LinkRole::Violation || link.role == LinkRole::Harm) return 6;
   // Of a state, the opening has said all. The one that decided keeps its row, which leads to its view.
-  const bool is_told =
+  const bool is_bare_state =
       link.is_of_state && link.fact.until == Nanos(0) && link.role != LinkRole::Rule;
-  if (link.weight == FactWeight::InOpening) return is_told ? 1 : 6;
+  if (link.weight == FactWeight::InOpening) return is_bare_state ? 1 : 6;
   if (link.role == LinkRole::Trigger || (link.is_tested() && link.role != LinkRole::Setup))
     return 5;
   if (link.weight == FactWeight::Deciding) return 4;

@@ -114,6 +114,11 @@ std::uint32_t member_compared_in(const WhyLink& link, std::uint32_t subject,
 
 }  // namespace
 
+std::size_t position_showing(const WhyLink& link) {
+  const bool counts_entries = link.is_of_state && link.fact.find("entry") != nullptr;
+  return counts_entries ? std::max(link.step, link.fact.last_step) : link.step;
+}
+
 Evidence evidence_of_fact(sim::Timeline timeline, const WhyAnswer& answer, const WhyLink& link) {
   if (link.step == 0) return {};
   const sim::World before = timeline.world_at(link.step - 1);
@@ -121,12 +126,16 @@ Evidence evidence_of_fact(sim::Timeline timeline, const WhyAnswer& answer, const
   const sim::World after = timeline.world_at(link.step);
   const Evidence of_step = narration::evidence_of_step(before, action, after);
   const narration::Fact& fact = link.fact;
-  Evidence out{.step = link.step};
+  Evidence out{.step = position_showing(link)};
   const narration::Fact own =
       narration::fact_of_step(narration::StepScene(before, action, after), link.step);
   const bool is_own =
       own.id.kind == fact.id.kind && std::ranges::starts_with(fact.operands, own.operands);
-  if (is_own || fact.id.kind.empty() || link.group == FactGroup::Sent) out.items = of_step.items;
+  // A fact about a student's code is about all that its step did.
+  const bool is_of_student =
+      holds_alternative<sim::Reply>(action) || fact.find("function") != nullptr;
+  if (is_own || is_of_student || fact.id.kind.empty() || link.group == FactGroup::Sent)
+    out.items = of_step.items;
   if (!is_own) {
     for (const std::uint32_t no : link.about.members)
       out.add({.kind = NamedItem::Kind::Member, .number = no});

@@ -7,6 +7,8 @@
 
 namespace orrery::explain {
 
+// Where the cursor goes to show the fact. A wait that counts entries or disks has those numbers only at its end.
+std::size_t position_showing(const WhyLink& link);
 // requires: `link` is one of the answer's, and the answer is about the timeline's branch
 narration::Evidence evidence_of_fact(sim::Timeline timeline, const WhyAnswer& answer,
                                      const WhyLink& link);

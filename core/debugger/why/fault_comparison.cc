@@ -35,10 +35,10 @@ bool is_retimed(Trials& trials, const OutcomeCheck& check) {
 
 bool ends_outcome(const WhyOutcome& outcome, const OutcomeCheck& check) {
   using Kind = result::ClientResult::Kind;
-  const auto* asked = get_if<ResultOutcome>(&outcome);
-  if (asked == nullptr || !is_different(check)) return is_different(check);
+  const auto* in_question = get_if<ResultOutcome>(&outcome);
+  if (in_question == nullptr || !is_different(check)) return is_different(check);
   const bool is_only_delay =
-      asked->result.kind == Kind::Ok && asked->result.content == check.result.content;
+      in_question->result.kind == Kind::Ok && in_question->result.content == check.result.content;
   return check.result.kind == Kind::Ok &&
          (!is_only_delay || check.result.latency < result::kNotableDelay);
 }
@@ -50,8 +50,8 @@ std::optional<OutcomeCheck> difference_without(Trials& trials, const ComparedFau
   if (!is_same(check) || !is_retimed(trials, check)) return std::nullopt;
   const OutcomeCheck control = trials.control();
   const std::int64_t shift = notable_shift(control, check);
-  // With another clause, the outcome has yet to come.
-  if (can_come_late(trials.goal().question.outcome) && check.clause == control.clause) {
+  if (can_come_late(trials.goal().question.outcome) &&
+      check.is_yet_to_come == control.is_yet_to_come) {
     check.clause +=
         text(" about {} s {}", (std::abs(shift) + millis(500).value()) / seconds(1).value(),
              shift > 0 ? "earlier" : "later");
@@ -74,8 +74,7 @@ void test_group(Trials& trials, std::span<ComparedFault> group) {
     return;
   }
   const OutcomeCheck check = trials.result_of(change_without({group.begin(), group.end()}));
-  const bool is_about_to_come =
-      can_come_late(trials.goal().question.outcome) && check.clause != trials.control().clause;
+  const bool is_about_to_come = check.is_yet_to_come != trials.control().is_yet_to_come;
   if (!is_same(check) || is_about_to_come || is_retimed(trials, check)) {
     test_group(trials, group.first(group.size() / 2));
     test_group(trials, group.subspan(group.size() / 2));

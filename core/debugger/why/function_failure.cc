@@ -12,21 +12,39 @@
 #include "sim/world_lookups.h"
 #include "why/answer.h"
 #include "why/program_failure.h"
+#include "why/question/slice.h"
 #include "why/step_link.h"
 
 namespace orrery::explain {
 namespace {
 
-WhyLink wrong_call_link(sim::Timeline& timeline, const sim::WrongCall& wrong, LinkRole role) {
+// `count` is set for the last of several.
+WhyLink wrong_call_link(sim::Timeline& timeline, const sim::WrongCall& wrong,
+                        std::size_t count = 0) {
   const sim::StudentFunction& function = *timeline.config().function;
-  WhyLink out{.role = role,
+  const std::string call = sim::describe_call(function, wrong.call);
+  WhyLink out{.role = count == 0 ? LinkRole::Mistake : LinkRole::Spread,
               .step = wrong.step,
-              .sentence = sim::describe_call(function, wrong.call),
+              .sentence = count == 0 ? call
+                                     : text("{} It is the last of {} with a wrong call.", call,
+                                            count_text(count, "step")),
               .label = "wrong call",
               .file = function.file,
               .line = function.line,
               .values = sim::to_text(wrong.call.arguments),
-              .panel = function.panel};
+              .panel = function.panel,
+              .time = timeline.world_at(wrong.step).now()};
+  out.fact = {
+      .id = {.kind = count == 0 ? "wrong-call" : "last-wrong-call", .subject = function.name},
+      .at = server::member_address(wrong.call.member),
+      .operands = {{"function", function.name},
+                   {"arguments", out.values},
+                   {"result", sim::to_text(wrong.call.result)},
+                   {"expected", sim::to_text(wrong.call.expected)}},
+      .step = wrong.step,
+      .last_step = wrong.step,
+      .time = out.time};
+  if (count != 0) out.fact.operands.emplace_back("count", count);
   if (wrong.call.member != 0) out.about.members = {wrong.call.member};
   return out;
 }
@@ -40,12 +58,8 @@ std::vector<WhyLink> links_from_mistake(sim::Timeline& timeline,
     return is_background || link.step == wrong.front().step || link.step == wrong.back().step;
   });
   while (links.size() > kMaxLinks - 3) links.erase(links.begin());
-  links.push_back(wrong_call_link(timeline, wrong.front(), LinkRole::Mistake));
-  if (wrong.size() > 1) {
-    links.push_back(wrong_call_link(timeline, wrong.back(), LinkRole::Spread));
-    links.back().sentence +=
-        text(" It is the last of {} with a wrong call.", count_text(wrong.size(), "step"));
-  }
+  links.push_back(wrong_call_link(timeline, wrong.front()));
+  if (wrong.size() > 1) links.push_back(wrong_call_link(timeline, wrong.back(), wrong.size()));
   std::ranges::stable_sort(links, {}, &WhyLink::step);
   return links;
 }
@@ -54,27 +68,21 @@ std::vector<WhyLink> links_from_mistake(sim::Timeline& timeline,
 std::optional<WhyLink> earlier_vote_link(const sim::Timeline& timeline,
                                          const sim::WrongCall& wrong) {
   const std::uint32_t no = wrong.call.member;
-  std::optional<WhyLink> out;
-  std::pair<Term, NodeId> cast;
-  sim::World world(timeline.config());
-  for (std::size_t step = 1; step < wrong.step && world.perform(timeline.action_before(step));
-       ++step) {
-    const server::VolatileState* memory = sim::find_running(world, no);
-    if (memory == nullptr) continue;
-    const std::pair now{memory->raft.term(), memory->raft.state().vote};
-    if (std::exchange(cast, now) == now) continue;
-    out.reset();
-    if (now.second == raft::kNobody) continue;
-    const std::uint32_t candidate = world.number_of(now.second);
-    out = WhyLink{
-        .role = LinkRole::Setup,
-        .step = step,
-        .sentence = text("n{} casts its first vote of term {}, for {}.", no, now.first.value(),
-                         candidate == no ? "itself" : text("n{}", candidate)),
-        .label = "first vote"};
-    out->about.members = {no};
-  }
-  return out;
+  Slice slice(timeline, StepTopic{});
+  const server::VolatileState* memory = sim::find_running(slice.world_at(wrong.step - 1), no);
+  if (memory == nullptr || memory->raft.vote() == raft::kNobody) return std::nullopt;
+  const Term term = memory->raft.term();
+  const std::size_t step =
+      slice.first_time(wrong.step - 1, trace::of_member(no, [&](const server::VolatileState& then) {
+                         return then.raft.term() == term && then.raft.vote() != raft::kNobody;
+                       }));
+  if (step == 0) return std::nullopt;
+  const sim::World& world = slice.world_at(step);
+  const std::uint32_t candidate = world.number_of(world.member(no).running().raft.vote());
+  return slice
+      .add(candidate == no ? KindName("first-vote-own") : KindName("first-vote"), step,
+           {no, candidate}, {{"term", term}})
+      .link;
 }
 
 }  // namespace
@@ -130,7 +138,7 @@ void mention_wrong_call(sim::Timeline timeline, WhyQuestion& question) {
   if (!is_about_data || links.empty()) return;
   const std::vector<sim::WrongCall> wrong = sim::wrong_calls(timeline, question.position);
   if (wrong.empty()) return;
-  WhyLink link = wrong_call_link(timeline, wrong.front(), LinkRole::Mistake);
+  WhyLink link = wrong_call_link(timeline, wrong.front());
   question.found.sentence =
       text("At step {}, {} {}", link.step, link.sentence, question.found.sentence);
   question.outcome = {};

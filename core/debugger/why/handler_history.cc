@@ -58,6 +58,7 @@ class HandlerRecorder {
     MemberTrack& track = members_[reply.member];
     HandlerRun run{
         .step = step,
+        .time = world_.now(),
         .member = reply.member,
         .restarts = member.restarts(),
         .event = external_node::summarize_event(program.events[program.answers.size() - 1]),

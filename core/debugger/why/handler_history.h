@@ -19,6 +19,7 @@ namespace orrery::explain {
 
 struct HandlerRun {
   std::size_t step = 0;
+  Nanos time = {};
   std::uint32_t member = 0;
   std::uint64_t restarts = 0;
   external_node::EventSummary event = {};

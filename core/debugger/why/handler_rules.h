@@ -1,13 +1,11 @@
 // Checks the handlers of a student's Raft against the rules of the paper's Figure 2. The harm, such as two entries at
 // one index, often shows several elections after the handler that broke a rule. The checks rely on what a program
 // reports about itself, which can be late or wrong, so they only explain a failure and never are one.
-//   in: handler_rules_elections.cc, handler_rules_log.cc, handler_rules_clients.cc
+//   in: handler_facts.cc, handler_rules_elections.cc, handler_rules_log.cc, handler_rules_clients.cc
 #pragma once
 
 #include <span>
-#include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "why/handler_history.h"
@@ -32,17 +30,22 @@ HandlerLinks missing_timer(const HandlerHistory& history, const HandlerRun& last
 // Where the member that ran this handler got its state machine from: a snapshot, or a request that it applied twice.
 HandlerLinks state_machine_origins(const HandlerHistory& history, const HandlerRun& now);
 
-// `subject` becomes the label. If it is a field of `show` or an effect, it also chooses the link's source line.
-inline WhyLink handler_link(const HandlerRun& run, std::string_view subject, std::string sentence) {
-  WhyLink out{.step = run.step, .sentence = std::move(sentence), .label = std::string(subject)};
-  out.about.members = {run.member};
-  return out;
-}
+// The fact that the handler's member did something. `other` is the {m} of its words. If `subject` is a field of `show`
+// or an effect, it chooses the link's source line.
+WhyLink handler_link(const HandlerRun& run, std::string_view subject, narration::WordedFact fact,
+                     std::uint32_t other = 0);
+
+// A part of a member's state, with two patterns for the same operands.
+struct LostState {
+  std::string_view subject;
+  std::string_view change;  // "{n} enters term {term}"
+  std::string_view name;    // "its term {term}"
+  narration::Operands operands;
+  std::uint32_t other = 0;
+};
 
 // State is gone after a restart. Blames the handler that set it if that did not get it to the disk, else the start.
-// `change` and `loss` are parts of sentences: "n2 votes for n1 in term 3", "its vote for n1 in term 3".
 HandlerLinks lost_in_restart(const HandlerRun& setter, const HandlerRun& start,
-                             std::string_view subject, const std::string& change,
-                             const std::string& loss);
+                             const LostState& lost);
 
 }  // namespace orrery::explain

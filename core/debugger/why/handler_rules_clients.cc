@@ -5,7 +5,6 @@
 #include <set>
 
 #include "base/json_string.h"
-#include "base/text.h"
 #include "why/handler_rules.h"
 
 namespace orrery::explain {
@@ -47,16 +46,22 @@ HandlerLinks wrong_response(const HandlerHistory& history, const HandlerRun& /*b
     const bool is_committed =
         history.last(is_answer ? now : history.handlers.back(), commits_it) != nullptr;
     if (is_committed == is_answer) continue;
-    const std::string request = text("the request {} ({})", effect.name, proposal->event.what);
+    const narration::Operands request{
+        {"id", effect.name}, {"request", proposal->event.what}, {"entry", index}};
     return {is_answer
                 ? handler_link(
                       now, "answer",
-                      text("n{} answers {}, whose entry is not committed.", now.member, request))
+                      {"own-early-answer",
+                       "{n} answers the request {id} ({request}), whose entry is not committed",
+                       request})
                 : handler_link(now, "refuse",
-                               text("n{} refuses {}, whose entry gets committed all the same.",
-                                    now.member, request)),
+                               {"own-false-refusal",
+                                "{n} refuses the request {id} ({request}), whose entry gets "
+                                "committed all the same",
+                                request}),
             handler_link(*proposal, "log",
-                         text("n{} appends {} as entry {}.", now.member, request, index.value()))};
+                         {"own-appended",
+                          "{n} appends the request {id} ({request}) as entry {entry}", request})};
   }
   return {};
 }
@@ -77,9 +82,10 @@ HandlerLinks last_repeated_request(const HandlerHistory& history, const HandlerR
       });
       if (id == requests.end()) continue;
       out = {handler_link(one, "apply",
-                          text("n{} applies entry {}, which repeats the request {} of entry {} and "
-                               "must not take effect again.",
-                               one.member, effect.index, *id, first))};
+                          {"own-repeated",
+                           "{n} applies entry {entry}, which repeats the request {id} of entry "
+                           "{first} and must not take effect again",
+                           {{"entry", effect.index}, {"id", *id}, {"first", first}}})};
     }
   }
   return out;
@@ -103,16 +109,20 @@ HandlerLinks state_machine_origins(const HandlerHistory& history, const HandlerR
   });
   if (loaded == nullptr || loaded->log.first_index() == Index(1)) return out;
   const Index first = loaded->log.first_index();
-  out.push_back(
-      handler_link(*loaded, "snapshot",
-                   text("n{} {} a snapshot up to index {}.", now.member,
-                        loaded->is_start() ? "restarts from" : "installs", first.value() - 1)));
+  const narration::Operands snapshot{{"last", first - 1}};
+  out.push_back(handler_link(
+      *loaded, "snapshot",
+      loaded->is_start()
+          ? narration::WordedFact{"own-snapshot-loaded",
+                                  "{n} restarts from a snapshot up to index {last}", snapshot}
+          : narration::WordedFact{"own-snapshot-installed",
+                                  "{n} installs a snapshot up to index {last}", snapshot}));
   const HandlerRun* owner = loaded->is_start() ? loaded : history.sender(*loaded);
   const auto has_it = [&](const HandlerRun& one) { return one.log.first_index() == first; };
   if (owner == nullptr || !has_it(*owner)) return out;
-  out.push_back(handler_link(history.since(*owner, has_it), "snapshot",
-                             text("n{} replaces its log up to index {} with a snapshot.",
-                                  owner->member, first.value() - 1)));
+  out.push_back(handler_link(
+      history.since(*owner, has_it), "snapshot",
+      {"own-snapshot-taken", "{n} replaces its log up to index {last} with a snapshot", snapshot}));
   return out;
 }
 

@@ -3,7 +3,6 @@
 #include <array>
 #include <set>
 
-#include "base/text.h"
 #include "why/handler_rules.h"
 
 namespace orrery::explain {
@@ -24,24 +23,27 @@ HandlerLinks second_vote(const HandlerHistory& history, const HandlerRun& before
   const HandlerRun& first = history.since(*other, has_vote);
   const HandlerRun& loss =
       history.since(now, [&](const HandlerRun& one) { return !has_vote(one); });
-  const std::string vote =
-      text("n{} votes for n{} in term {}", now.member, first.vote, now.term.value());
-  const WhyLink second =
-      handler_link(now, "vote",
-                   text("n{} votes for n{} in term {}, although it has voted for n{} in that term.",
-                        now.member, now.vote, now.term.value(), first.vote));
-  if (&loss == &now) return {second, handler_link(first, "vote", vote + ".")};
+  constexpr std::string_view kVote = "{n} votes for {m} in term {term}";
+  const narration::Operands term{{"term", now.term}};
+  const WhyLink vote = handler_link(first, "vote", {"own-vote", kVote, term}, first.vote);
+  const WhyLink second = handler_link(
+      now, "vote",
+      {"own-second-vote",
+       "{n} votes for {m} in term {term}, although it has voted for n{first} in that term",
+       {{"term", now.term}, {"first", first.vote}}},
+      now.vote);
+  if (&loss == &now) return {second, vote};
   if (loss.is_start()) {
-    HandlerLinks out =
-        lost_in_restart(first, loss, "vote", vote,
-                        text("its vote for n{} in term {}", first.vote, now.term.value()));
+    HandlerLinks out = lost_in_restart(
+        first, loss, {"vote", kVote, "its vote for {m} in term {term}", term, first.vote});
     out.push_back(second);
     return out;
   }
-  return {handler_link(loss, "vote",
-                       text("n{} clears its vote of term {}. Only a later term frees a vote.",
-                            now.member, now.term.value())),
-          handler_link(first, "vote", vote + "."), second};
+  return {
+      handler_link(loss, "vote",
+                   {"own-vote-cleared",
+                    "{n} clears its vote of term {term}. Only a later term frees a vote", term}),
+      vote, second};
 }
 
 HandlerLinks leader_without_majority(const HandlerHistory& history, const HandlerRun& before,
@@ -53,15 +55,18 @@ HandlerLinks leader_without_majority(const HandlerHistory& history, const Handle
     if (one.term == now.term && one.vote == now.member) voters.insert(one.member);
   }
   if (voters.size() > history.members / 2) return {};
-  HandlerLinks out{handler_link(
-      now, "role",
-      text("n{} becomes the leader of term {}, in which only {} of the {} members voted for it.",
-           now.member, now.term.value(), voters.size(), history.members))};
+  HandlerLinks out{
+      handler_link(now, "role",
+                   {"own-minority-leader",
+                    "{n} becomes the leader of term {term}, in which only {votes} of the {members} "
+                    "members voted for it",
+                    {{"term", now.term}, {"votes", voters.size()}, {"members", history.members}}})};
   if (const HandlerRun* voter = history.sender(now)) {
-    out.push_back(
-        handler_link(*voter, "vote",
-                     text("In term {}, n{} sends the {} that n{} will count.", voter->term.value(),
-                          voter->member, now.event.what, now.member)));
+    out.push_back(handler_link(*voter, "vote",
+                               {"own-counted-vote",
+                                "in term {term}, {n} sends the {message} that {m} will count",
+                                {{"term", voter->term}, {"message", now.event.what}}},
+                               now.member));
   }
   return out;
 }
@@ -74,9 +79,8 @@ HandlerLinks forgotten_term(const HandlerHistory& history, const HandlerRun& bef
   if (promise == nullptr || promise->term <= now.term) return {};
   const HandlerRun& setter =
       history.since(*promise, [&](const HandlerRun& one) { return one.term == promise->term; });
-  return lost_in_restart(setter, now, "term",
-                         text("n{} enters term {}", now.member, setter.term.value()),
-                         text("its term {}", setter.term.value()));
+  return lost_in_restart(
+      setter, now, {"term", "{n} enters term {term}", "its term {term}", {{"term", setter.term}}});
 }
 
 // A member may ignore a request for its vote (dissertation 4.2.3), but not a leader or a reply to its own message.
@@ -87,17 +91,19 @@ HandlerLinks ignored_later_term(const HandlerHistory& history, const HandlerRun&
   const HandlerRun* request = history.sender(*sender);
   const bool is_reply = request != nullptr && request->member == now.member && request->is_leader();
   if (sender->term > now.term && (sender->is_leader() || is_reply)) {
-    return {
-        handler_link(now, "term",
-                     text("n{} stays in term {}, although it handles {}, which is in term {}.",
-                          now.member, now.term.value(), now.event_text(), sender->term.value()))};
+    return {handler_link(
+        now, "term",
+        {"own-ignored-term",
+         "{n} stays in term {term}, although it handles {event}, which is in term {newer}",
+         {{"term", now.term}, {"event", now.event_text()}, {"newer", sender->term}}})};
   }
   const bool is_heartbeat = sender->is_leader() && sender->event.on == "timer";
   if (!is_heartbeat || sender->term != now.term || now.role != raft::RoleName::Candidate) return {};
   return {
       handler_link(now, "role",
-                   text("n{} stays a candidate, although it handles {}, the leader of its term.",
-                        now.member, now.event_text()))};
+                   {"own-ignored-leader",
+                    "{n} stays a candidate, although it handles {event}, the leader of its term",
+                    {{"event", now.event_text()}}})};
 }
 
 HandlerLinks needless_timer_reset(const HandlerHistory& history, const HandlerRun& before,
@@ -116,11 +122,19 @@ HandlerLinks needless_timer_reset(const HandlerHistory& history, const HandlerRu
            (one.member == now.member && one.term > now.term && one.vote == one.member);
   });
   if (recovered != &now) return {};
+  const narration::Operands event{{"event", now.event_text()}};
+  if (is_stale) {
+    return {handler_link(now, "timer",
+                         {"own-stale-reset",
+                          "{n} resets a timer on {event}, the leader of an earlier term. Only the "
+                          "current leader or a granted vote postpones an election",
+                          event})};
+  }
   return {handler_link(now, "timer",
-                       text("n{} resets a timer on {}, {}. Only the current leader or a granted "
-                            "vote postpones an election.",
-                            now.member, now.event_text(),
-                            is_stale ? "the leader of an earlier term" : "which it refuses"))};
+                       {"own-refused-reset",
+                        "{n} resets a timer on {event}, which it refuses. Only the current leader "
+                        "or a granted vote postpones an election",
+                        event})};
 }
 
 }  // namespace
@@ -147,28 +161,18 @@ HandlerLinks missing_timer(const HandlerHistory& history, const HandlerRun& last
   const HandlerRun* before = history.previous(*cause);
   const bool steps_down =
       before != nullptr && before->is_leader() && !cause->is_leader() && !cause->is_start();
-  return {handler_link(*cause, "role",
-                       text("n{} {} {}, and sets no timer for its next {}.", last.member,
-                            steps_down ? "steps down on" : "handles", cause->event_text(),
-                            last.is_leader() ? "heartbeat" : "election"))};
-}
-
-HandlerLinks lost_in_restart(const HandlerRun& setter, const HandlerRun& start,
-                             std::string_view subject, const std::string& change,
-                             const std::string& loss) {
-  constexpr auto kSave = server::ProgramOperation::Kind::Save;
-  WhyLink restart =
-      handler_link(start, subject, text("n{} restarts without {}.", start.member, loss));
-  if (!setter.has_effect(kSave))
-    return {handler_link(setter, subject, change + ", and saves nothing."), restart};
-  const auto unfinished = std::span(setter.effects).subspan(setter.effects_done);
-  if (std::ranges::count(unfinished, kSave, &server::ProgramOperation::kind) > 0) {
-    return {handler_link(setter, subject,
-                         change + ", but other effects come before its save, which a crash loses."),
-            restart};
+  const narration::Operands operands{
+      {"event", cause->event_text()},
+      {"timer", std::string(last.is_leader() ? "heartbeat" : "election")}};
+  if (steps_down) {
+    return {handler_link(
+        *cause, "role",
+        {"own-deposed-untimed", "{n} steps down on {event}, and sets no timer for its next {timer}",
+         operands})};
   }
-  restart.sentence += text(" Either step {} did not save it, or it is not read back.", setter.step);
-  return {restart, handler_link(setter, subject, change + ", and saves.")};
+  return {handler_link(
+      *cause, "role",
+      {"own-untimed", "{n} handles {event}, and sets no timer for its next {timer}", operands})};
 }
 
 }  // namespace orrery::explain

@@ -1,8 +1,8 @@
 // Checks the rules about the log and the commit index (sections 5.3, 5.4 and 7 of the paper).
 #include <algorithm>
 #include <array>
+#include <utility>
 
-#include "base/text.h"
 #include "why/handler_rules.h"
 
 namespace orrery::explain {
@@ -34,8 +34,12 @@ Index first_entry_missing(const HandlerRun& from, const HandlerRun& other) {
   return Index(0);
 }
 
-std::string reported_entry_text(const HandlerRun& holder, Index index) {
-  return text("entry {} of term {}", index.value(), holder.log.term_or_zero(index).value());
+// The {entry} and the {term} of an entry in the log that a handler has reported, after other operands.
+narration::Operands reported_entry(const HandlerRun& holder, Index index,
+                                   narration::Operands others = {}) {
+  others.emplace_back("entry", index);
+  others.emplace_back("term", holder.log.term_or_zero(index));
+  return others;
 }
 
 // The mistake can also be in what the sender put into its message.
@@ -44,8 +48,10 @@ HandlerLinks with_sender(const HandlerHistory& history, const HandlerRun& now, W
   if (const HandlerRun* sender = history.sender(now)) {
     out.push_back(handler_link(
         *sender, "message",
-        text("n{} sends {} to n{} in term {}. Its log ends at index {}.", sender->member,
-             now.event.what, now.member, sender->term.value(), sender->log.last_index().value())));
+        {"own-message",
+         "{n} sends {message} to {m} in term {term}. Its log ends at index {last}",
+         {{"message", now.event.what}, {"term", sender->term}, {"last", sender->log.last_index()}}},
+        now.member));
   }
   return out;
 }
@@ -62,16 +68,19 @@ HandlerLinks vote_for_outdated_log(const HandlerHistory& history, const HandlerR
   const raft::EntryId last = candidate->log.last_entry();
   const bool is_known = last.term > Term(0) || last.index == Index(0);
   if (!is_known || before.log.is_up_to_date(last)) return {};
-  return with_sender(
-      history, now,
-      handler_link(
-          now, "vote",
-          text("n{} votes for n{}, whose log {}, although its own is more up to date: it "
-               "ends with {}.",
-               now.member, now.vote,
-               last.index == Index(0) ? std::string("is empty")
-                                      : "ends with " + reported_entry_text(*candidate, last.index),
-               reported_entry_text(before, before.log.last_index()))));
+  narration::WordedFact vote{
+      "own-outdated-vote",
+      "{n} votes for {m}, whose log ends with entry {other-entry} of term {other-term}, although "
+      "its own is more up to date: it ends with entry {entry} of term {term}",
+      reported_entry(before, before.log.last_index(),
+                     {{"other-entry", last.index}, {"other-term", last.term}})};
+  if (last.index == Index(0)) {
+    vote.kind = "own-vote-for-empty";
+    vote.words =
+        "{n} votes for {m}, whose log is empty, although its own is more up to date: it ends with "
+        "entry {entry} of term {term}";
+  }
+  return with_sender(history, now, handler_link(now, "vote", std::move(vote), now.vote));
 }
 
 HandlerLinks deleted_entry(const HandlerHistory& history, const HandlerRun& before,
@@ -83,12 +92,13 @@ HandlerLinks deleted_entry(const HandlerHistory& history, const HandlerRun& befo
   if (leader == nullptr) return {};
   const Term term = before.log.term_or_zero(index);
   if (leader->log.term(index) != term && term != now.term) return {};
-  return with_sender(
-      history, now,
-      handler_link(now, "log",
-                   text("n{} deletes {}, which does not conflict with the log of "
-                        "the leader n{}.",
-                        now.member, reported_entry_text(before, index), leader->member)));
+  return with_sender(history, now,
+                     handler_link(now, "log",
+                                  {"own-deleted",
+                                   "{n} deletes entry {entry} of term {term}, which does not "
+                                   "conflict with the log of the leader {m}",
+                                   reported_entry(before, index)},
+                                  leader->member));
 }
 
 // Once a follower has taken anything new from its leader, its log is a prefix of the leader's.
@@ -104,11 +114,13 @@ HandlerLinks kept_conflict(const HandlerHistory& history, const HandlerRun& befo
   // A snapshot that matches the log leaves the entries after it alone (Figure 13).
   const Term base_term = leader->log.term_or_zero(base);
   if (installs && (base_term == Term(0) || before.log.term(base) == base_term)) return {};
-  return with_sender(
-      history, now,
-      handler_link(now, "log",
-                   text("n{} changes its log, and is left with {}, which the leader n{} lacks.",
-                        now.member, reported_entry_text(now, index), leader->member)));
+  return with_sender(history, now,
+                     handler_link(now, "log",
+                                  {"own-kept-conflict",
+                                   "{n} changes its log, and is left with entry {entry} of term "
+                                   "{term}, which the leader {m} lacks",
+                                   reported_entry(now, index)},
+                                  leader->member));
 }
 
 HandlerLinks follower_commits_own_entry(const HandlerHistory& history, const HandlerRun& before,
@@ -122,17 +134,22 @@ HandlerLinks follower_commits_own_entry(const HandlerHistory& history, const Han
   return with_sender(
       history, now,
       handler_link(now, "commit",
-                   text("n{} commits its own {}, which the leader n{} lacks.", now.member,
-                        reported_entry_text(now, now.commit), leader->member)));
+                   {"own-committed-conflict",
+                    "{n} commits its own entry {entry} of term {term}, which the leader {m} lacks",
+                    reported_entry(now, now.commit)},
+                   leader->member));
 }
 
 // Either the leader miscounts, or a follower's reply acknowledges too much.
 HandlerLinks commit_without_majority(const HandlerHistory& history, const HandlerRun& now,
                                      const std::vector<std::uint32_t>& lacking) {
   HandlerLinks out{handler_link(now, "commit",
-                                text("n{} commits {}, which only {} of the {} members stored.",
-                                     now.member, reported_entry_text(now, now.commit),
-                                     history.members - lacking.size(), history.members))};
+                                {"own-minority-commit",
+                                 "{n} commits entry {entry} of term {term}, which only {copies} of "
+                                 "the {members} members stored",
+                                 reported_entry(now, now.commit,
+                                                {{"copies", history.members - lacking.size()},
+                                                 {"members", history.members}})})};
   const HandlerRun* counted = history.last(now, [&](const HandlerRun& one) {
     const HandlerRun* sender = history.sender(one);
     return one.member == now.member && one.is_leader() && sender != nullptr &&
@@ -140,13 +157,18 @@ HandlerLinks commit_without_majority(const HandlerHistory& history, const Handle
   });
   if (counted == nullptr) return out;
   const HandlerRun& follower = *history.sender(*counted);
-  out.push_back(handler_link(follower, "reply",
-                             text("n{} sends {} to n{} in term {}, and does not have {}.",
-                                  follower.member, counted->event.what, now.member,
-                                  follower.term.value(), reported_entry_text(now, now.commit))));
+  out.push_back(handler_link(
+      follower, "reply",
+      {"own-counted-reply",
+       "{n} sends {message} to {m} in term {own-term}, and does not have entry {entry} of term "
+       "{term}",
+       reported_entry(now, now.commit,
+                      {{"message", counted->event.what}, {"own-term", follower.term}})},
+      now.member));
   if (counted != &now) {
-    out.push_back(handler_link(*counted, "reply",
-                               text("n{} handles {}.", now.member, counted->event_text())));
+    out.push_back(
+        handler_link(*counted, "reply",
+                     {"own-handled", "{n} handles {event}", {{"event", counted->event_text()}}}));
   }
   return out;
 }
@@ -172,10 +194,12 @@ HandlerLinks early_commit(const HandlerHistory& history, const HandlerRun& befor
     return one.is_leader() && one.term > now.term && !one.holds(now.commit, term);
   };
   if (std::ranges::none_of(history.handlers, leads_without_it)) return {};
-  return {handler_link(now, "commit",
-                       text("n{}, the leader of term {}, commits {}. Counting replicas commits "
-                            "only an entry of the leader's own term (Figure 8).",
-                            now.member, now.term.value(), reported_entry_text(now, now.commit)))};
+  return {
+      handler_link(now, "commit",
+                   {"own-old-term-commit",
+                    "{n}, the leader of term {newer}, commits entry {entry} of term {term}. "
+                    "Counting replicas commits only an entry of the leader's own term (Figure 8)",
+                    reported_entry(now, now.commit, {{"newer", now.term}})})};
 }
 
 HandlerLinks forgotten_entry(const HandlerHistory& history, const HandlerRun& before,
@@ -195,11 +219,16 @@ HandlerLinks forgotten_entry(const HandlerHistory& history, const HandlerRun& be
   const HandlerRun& setter = history.since(before, [&](const HandlerRun& one) {
     return lacks_snapshot ? index < one.log.first_index() : one.log.term(index) == term;
   });
-  const std::string change =
-      lacks_snapshot ? text("n{} replaces its log up to index {} with a snapshot", now.member,
-                            setter.log.first_index().value() - 1)
-                     : text("n{} appends {}", now.member, reported_entry_text(before, index));
-  return lost_in_restart(setter, now, "log", change, text("entry {}", index.value()));
+  if (lacks_snapshot) {
+    return lost_in_restart(setter, now,
+                           {"log",
+                            "{n} replaces its log up to index {last} with a snapshot",
+                            "entry {entry}",
+                            {{"last", setter.log.first_index() - 1}, {"entry", index}}});
+  }
+  return lost_in_restart(setter, now,
+                         {"log", "{n} appends entry {entry} of term {term}", "entry {entry}",
+                          reported_entry(before, index)});
 }
 
 }  // namespace

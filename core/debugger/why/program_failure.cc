@@ -54,20 +54,29 @@ class FailureSearch {
   bool is(std::string_view invariant) const { return failure_.what.invariant == invariant; }
   const HandlerRun& end() const { return history_.handlers.back(); }
 
-  WhyLink summary_link(const HandlerRun& run, std::string_view subject = "handler") const {
+  // What the handler was given, and what it did. The effects are empty if it did nothing.
+  narration::Operands summary_of(const HandlerRun& run) const {
     const sim::Action action = timeline_.action_before(run.step);
-    const std::string effects = external_node::describe_answer(get<sim::Reply>(action).said);
-    return handler_link(
-        run, subject,
-        text("n{} handles {}{}.", run.member, run.event_text(),
-             effects.empty() || effects == external_node::describe_answer("[]") ? ""
-                                                                                : ": " + effects));
+    std::string effects = external_node::describe_answer(get<sim::Reply>(action).said);
+    if (effects == external_node::describe_answer("[]")) effects.clear();
+    return narration::Operands{{"event", run.event_text()}, {"effects", std::move(effects)}};
+  }
+
+  WhyLink summary_link(const HandlerRun& run, std::string_view subject = "handler") const {
+    const narration::Operands summary = summary_of(run);
+    if (summary.back().text.empty())
+      return handler_link(run, subject, {"own-idle", "{n} handles {event}", summary});
+    return handler_link(run, subject, {"own-effects", "{n} handles {event}: {effects}", summary});
   }
 
   HandlerLinks differing_reply() const {
-    WhyLink link = summary_link(end());
+    const narration::Operands summary = summary_of(end());
+    const std::string_view words =
+        summary.back().text.empty()
+            ? "{n} handles {event}. Given the same events again, it replies differently"
+            : "{n} handles {event}: {effects}. Given the same events again, it replies differently";
+    WhyLink link = handler_link(end(), "handler", {"own-nondeterministic", words, summary});
     link.role = LinkRole::Mistake;
-    link.sentence += " Given the same events again, it replies differently.";
     return {std::move(link)};
   }
 
@@ -88,21 +97,26 @@ class FailureSearch {
     const HandlerRun& now = end();
     const HandlerRun* before = history_.previous(now);
     if (now.step != failure_.step || before == nullptr || history_.is_go) return {};
-    const auto mistake = [&](std::string_view subject, const std::string& change) {
-      return HandlerLinks{handler_link(
-          now, subject, text("n{} handles {}, and {}.", now.member, now.event_text(), change))};
-    };
+    const narration::Operand event{"event", now.event_text()};
     if (is("one vote in a term") && now.vote == 0) {
-      return mistake("vote", text("clears its vote of term {}. Only a later term frees a vote",
-                                  now.term.value()));
+      return {handler_link(now, "vote",
+                           {"own-vote-dropped",
+                            "{n} handles {event}, and clears its vote of term {term}. Only a later "
+                            "term frees a vote",
+                            {event, {"term", now.term}}})};
     }
     if (is("the term never falls")) {
-      return mistake("term", text("goes back from term {} to term {}", before->term.value(),
-                                  now.term.value()));
+      return {handler_link(now, "term",
+                           {"own-term-fell",
+                            "{n} handles {event}, and goes back from term {before} to term {term}",
+                            {event, {"before", before->term}, {"term", now.term}}})};
     }
     if (!is("the commit index never falls")) return {};
-    return mistake("commit", text("lowers its commit index from {} to {}", before->commit.value(),
-                                  now.commit.value()));
+    return {
+        handler_link(now, "commit",
+                     {"own-commit-fell",
+                      "{n} handles {event}, and lowers its commit index from {before} to {commit}",
+                      {event, {"before", before->commit}, {"commit", now.commit}}})};
   }
 
   // The history has no effects of a handler that failed, so this reads its reply.
@@ -126,11 +140,13 @@ class FailureSearch {
         hangs ? HandlerLinks() : first_broken_rule(history_, {log_rules()}, end().member);
     if (!out.empty()) return out;
     if (kind == "applyCh" || ends_with_apply()) out = state_machine_origins(history_, end());
-    std::string sentence = text("n{} fails while it handles {}.", end().member, end().event_text());
+    narration::WordedFact fact{
+        "own-failed", "{n} fails while it handles {event}", {{"event", end().event_text()}}};
     // A Go Raft's timers are the bridge's, and mean nothing to its author.
-    if (history_.is_go) sentence = text("n{} runs the line that fails.", end().member);
-    if (hangs) sentence = text("n{} runs the line that leads to the {}.", end().member, kind);
-    out.insert(out.begin(), handler_link(end(), hangs ? "hang" : "failure", std::move(sentence)));
+    if (history_.is_go) fact = {"own-failing-line", "{n} runs the line that fails"};
+    if (hangs)
+      fact = {"own-hang", "{n} runs the line that leads to the {failure}", {{"failure", kind}}};
+    out.insert(out.begin(), handler_link(end(), hangs ? "hang" : "failure", std::move(fact)));
     return out;
   }
 
@@ -182,6 +198,17 @@ class FailureSearch {
   HandlerHistory history_;
 };
 
+std::string opening_of_handlers(const WhyLink* mistake, const sim::WorldConfig& config) {
+  if (mistake == nullptr)
+    return "Orrery found no earlier mistake. These handlers led up to the failure.";
+  const std::string& subject = mistake->fact.id.subject;
+  const bool is_guessed =
+      (subject == "log" || subject == "commit") && external_node::is_go_raft(config.program);
+  return text(
+      "{}{}", mistake->sentence,
+      is_guessed ? " Orrery guessed which of your fields are the log and the commit index." : "");
+}
+
 }  // namespace
 
 std::optional<FoundViolation> program_failure_at_end(const sim::Timeline& timeline) {
@@ -210,16 +237,7 @@ WhyQuestion with_handlers(sim::Timeline& timeline, const FoundViolation& failure
   HandlerLinks links = FailureSearch(timeline, failure).links();
   std::ranges::stable_sort(links, {}, &WhyLink::step);
   links.erase(std::ranges::unique(links, {}, &WhyLink::step).begin(), links.end());
-  const WhyLink* mistake = first_mistake(links);
-  question.found.sentence =
-      mistake != nullptr ? mistake->sentence
-                         : "Orrery found no earlier mistake. These handlers led up to the failure.";
-  const bool is_about_log =
-      mistake != nullptr && (mistake->label == "log" || mistake->label == "commit");
-  if (is_about_log && external_node::is_go_raft(timeline.config().program)) {
-    question.found.sentence +=
-        " Orrery guessed which of your fields are the log and the commit index.";
-  }
+  question.found.sentence = opening_of_handlers(first_mistake(links), timeline.config());
   for (WhyLink& link : links) link.weight = FactWeight::Deciding;
   links.push_back(std::move(ending));
   question.found.links = std::move(links);

@@ -83,11 +83,6 @@ void complete_link(sim::Timeline& timeline, WhyLink& link) {
   const sim::World after = timeline.world_at(link.step);
   narration::Sentence narrated = narration::narrate(before, action, after).sentence;
   link.time = after.now();
-  // A harm can be dated at the step where the question happened to be asked, whose code has nothing to do with it.
-  const bool is_of_state =
-      link.is_of_state || (link.step == timeline.position() && link.role != LinkRole::Violation &&
-                           narrated.rank > narration::Rank::Story && !link.sentence.empty() &&
-                           link.fact.id.kind.empty());
   if (link.sentence.empty()) {
     link.fact = narration::fact_of_step(narration::StepScene(before, action, after), link.step);
     if (holds_alternative<sim::Submit>(action)) link.group = FactGroup::Sent;
@@ -99,8 +94,8 @@ void complete_link(sim::Timeline& timeline, WhyLink& link) {
   if (link.about == narration::About{}) link.about = std::move(narrated.about);
   const bool runs_etcd = before.config().program.empty();
   // A link about a state is at the step where the question happened to be asked, whose code has nothing to do with it.
-  if (link.file.empty() && runs_etcd && narrated.rank != narration::Rank::Quiet && !is_of_state &&
-      !sim::reads_large_store(before, action)) {
+  if (link.file.empty() && runs_etcd && narrated.rank != narration::Rank::Quiet &&
+      !link.is_of_state && !sim::reads_large_store(before, action)) {
     set_work_line(before, action, link);
   }
   if (link.panel.empty()) link.panel = runs_etcd ? panel_of_step(link, action) : "cluster";

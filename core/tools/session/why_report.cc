@@ -10,10 +10,10 @@
 namespace orrery::course {
 
 Result<explain::WhyAnswer> answer_of(const SharedRun& run, const ProgressCallback& progress) {
-  FileSession asked = run.session();
-  script::Interpreter& on = asked.interpreter();
+  FileSession copy = run.session();
+  script::Interpreter& on = copy.interpreter();
   on.set_look_up([&] { return progress.lasts(0, 0); });
-  on.set_scenario_source([&] { return scenario::replays_of(asked.scenario(), on, progress); });
+  on.set_scenario_source([&] { return scenario::replays_of(copy.scenario(), on, progress); });
   return script::answer_to(on, run.texts().question);
 }
 

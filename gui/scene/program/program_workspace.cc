@@ -134,7 +134,7 @@ void ProgramWorkspace::follow_link(const WhyModel* why) {
   const script::ProgramPlace place{link->file, link->line};
   if (std::exchange(link_, place) == place) return;
   show(place);
-  std::string variable = script::variable_about(step_.trace, link->label);
+  std::string variable = script::variable_about(step_.trace, link->fact.id.subject);
   if (variable.empty()) return;
   selected_ = {step_.member, std::move(variable)};
   is_assignment_shown_ = true;

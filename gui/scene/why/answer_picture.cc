@@ -2,19 +2,18 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
-#include <numeric>
-#include <set>
-#include <span>
 #include <tuple>
 
 #include "base/text.h"
 #include "gui/scene/why/why_view.h"
-#include "narration/key_and_entry_format.h"
+#include "why/answer_chart.h"
 
 namespace orrery::scene {
 namespace {
 
+using explain::DrawnFact;
+using explain::DrawnRun;
+using explain::FactAxis;
 using explain::FactGroup;
 using explain::WhyLink;
 
@@ -24,179 +23,17 @@ constexpr double kLeastLane = 32;
 constexpr double kLargestLane = 96;
 constexpr double kLaneNames = 70;
 constexpr double kFactRadius = 9;
+constexpr double kDetailRadius = 4;
 constexpr double kFactLabel = 15;
 
-struct DrawnFact {
-  const WhyLink* link = nullptr;  // not state
-  std::optional<std::size_t> index =
-      {};  // into the answer's links; a detail or a fact of the other run has none
-};
-
 double radius_of(const DrawnFact& one) {
-  return one.index ? kFactRadius : 4;
-}
-
-struct DrawnRun {
-  std::string title;
-  const explain::StoryEvent* result = nullptr;  // not state
-  std::vector<DrawnFact> facts = {};
-  std::set<server::Address> parties = {};
-  std::span<const explain::MemberRole> roles = {};
-};
-
-// An invariant or a student's handler has no fact, but does have a member.
-server::Address place_of_fact(const WhyLink& link) {
-  if (link.fact.at.no != 0) return link.fact.at;
-  if (!link.about.members.empty()) return server::member_address(link.about.members.front());
-  return server::client_address(link.about.client);
-}
-
-// The two ends of the fact's message, if it is about one.
-std::optional<std::pair<server::Address, server::Address>> message_of_fact(const WhyLink& link) {
-  const narration::Fact& fact = link.fact;
-  if (fact.at.no == 0 || fact.to.no == 0 || fact.at == fact.to || link.is_of_state)
-    return std::nullopt;
-  if (link.group == FactGroup::Sent || link.group == FactGroup::Resumed ||
-      link.group == FactGroup::Stuck)
-    return std::pair(fact.at, fact.to);
-  if (link.group == FactGroup::Deposed || link.group == FactGroup::Result)
-    return std::pair(fact.to, fact.at);
-  return std::nullopt;
-}
-
-// A story's last row can have a later time than its fact.
-Nanos time_of_fact(const WhyLink& link) {
-  return link.fact.id.kind.empty() ? link.time : link.fact.time;
+  return one.index ? kFactRadius : kDetailRadius;
 }
 
 bool is_timer_fact(const WhyLink& link) {
   return link.group != FactGroup::Fault && link.group != FactGroup::Stuck &&
          link.fact.until != Nanos(0);
 }
-
-// A place on the time axis. One step can have several facts on one lane, which get a turn each.
-struct FactMoment {
-  Nanos time;
-  std::size_t step = 0;
-  std::size_t turn = 0;
-
-  friend auto operator<=>(const FactMoment&, const FactMoment&) = default;
-};
-
-void add_drawn_fact(DrawnRun& run, const WhyLink& link, std::optional<std::size_t> index) {
-  const auto is_it = [&](const DrawnFact& one) {
-    return !link.fact.id.kind.empty() && one.link->fact == link.fact;
-  };
-  const server::Address place = place_of_fact(link);
-  if (place.no == 0 || std::ranges::any_of(run.facts, is_it)) return;
-  run.facts.push_back({&link, index});
-  run.parties.insert(place);
-  if (const auto message = message_of_fact(link))
-    run.parties.insert({message->first, message->second});
-}
-
-std::vector<DrawnRun> runs_to_draw(const WhyModel& model) {
-  const explain::WhyAnswer& answer = model.answer;
-  std::vector<DrawnRun> out{{.title = "This run", .roles = answer.roles}};
-  for (std::size_t i = 0; i < answer.links.size(); ++i) add_drawn_fact(out[0], answer.links[i], i);
-  for (const WhyLink& link : answer.details) {
-    if (!link.is_of_state && link.step <= answer.question.position)
-      add_drawn_fact(out[0], link, {});
-  }
-  if (answer.stories.empty()) return out;
-  const explain::Story& story = answer.stories[model.story];
-  out[0].result = &*story.rows.back().here;
-  DrawnRun other{.title = with_quotes(story.other.title),
-                 .result = &*story.rows.back().there,
-                 .roles = story.other_roles};
-  for (const WhyLink& link : story.other_facts) {
-    if (!link.is_of_state || link.fact.until != Nanos(0)) add_drawn_fact(other, link, {});
-  }
-  if (!other.facts.empty()) out.push_back(std::move(other));
-  return out;
-}
-
-// Gives the moments of both runs their places. Each keeps a distance from the next, and idle time is folded.
-class FactAxis {
- public:
-  FactAxis(const std::vector<DrawnRun>& runs, const Canvas& canvas, double left, double right)
-      : right_(right) {
-    // Until they are spread out, the places hold the widths of their marks.
-    Nanos last;
-    for (const DrawnRun& run : runs) {
-      std::map<std::pair<std::size_t, server::Address>, std::size_t> turns;
-      for (const DrawnFact& one : run.facts) {
-        const std::size_t turn = turns[{one.link->step, place_of_fact(*one.link)}]++;
-        moments_[one.link] = {time_of_fact(*one.link), one.link->step, turn};
-        double& width = places_[moments_[one.link]];
-        width = std::max(width, canvas.px((2 * radius_of(one)) + 2));
-        last = std::max(last, time_of_fact(*one.link));
-      }
-    }
-    for (const DrawnRun& run : runs) {
-      for (const DrawnFact& one : run.facts) {
-        const Nanos until = one.link->fact.until;
-        if (until != Nanos(0) && until <= last && !has(until)) places_[{until, 0}];
-      }
-    }
-    spread(left);
-  }
-
-  double x_of(const WhyLink& link) const { return places_.at(moments_.at(&link)); }
-
-  // A time after the last fact is at the right edge.
-  double x_of(Nanos time) const {
-    const auto found = places_.lower_bound({time, 0});
-    return found == places_.end() ? right_ : found->second;
-  }
-
-  // A step that may have no fact, and so lies between two places.
-  double x_of(const explain::MemberRole& change) const {
-    const auto next = places_.lower_bound({change.time, change.step});
-    if (next == places_.end()) return right_;
-    if (next == places_.begin() || next->first == FactMoment{change.time, change.step})
-      return next->second;
-    const auto& [before, left] = *std::prev(next);
-    const auto span = static_cast<double>(next->first.time - before.time);
-    return std::lerp(left, next->second,
-                     span == 0 ? 0.5 : static_cast<double>(change.time - before.time) / span);
-  }
-  const auto& places() const { return places_; }
-
- private:
-  // The marks get their widths first. The gaps share the rest, each by the root of its time.
-  void spread(double left) {
-    const double span = std::max(
-        1.0, static_cast<double>(places_.rbegin()->first.time - places_.begin()->first.time));
-    std::vector<double> gaps;
-    double marks = 0;
-    Nanos before = places_.begin()->first.time;
-    for (const auto& [moment, width] : places_) {
-      gaps.push_back(
-          gaps.empty() ? 0 : 0.08 + std::sqrt(static_cast<double>(moment.time - before) / span));
-      marks += width;
-      before = moment.time;
-    }
-    const double squeeze = std::min(1.0, 0.8 * (right_ - left) / marks);
-    const double scale =
-        (right_ - left - (squeeze * marks)) / (0.08 + std::reduce(gaps.begin(), gaps.end()));
-    for (auto gap = gaps.begin(); auto& [moment, place] : places_) {
-      const double width = squeeze * place;
-      left += scale * *gap++;
-      place = left + (width / 2);
-      left += width;
-    }
-  }
-
-  bool has(Nanos time) const {
-    const auto found = places_.lower_bound({time, 0});
-    return found != places_.end() && found->first.time == time;
-  }
-
-  std::map<const WhyLink*, FactMoment> moments_;  // not state
-  std::map<FactMoment, double> places_;
-  double right_;
-};
 
 class RunPainter {
  public:
@@ -206,11 +43,7 @@ class RunPainter {
   void draw(const DrawnRun& run, const Rect& area) {
     area_ = area;
     lane_ = (area.height() - px(kRunHeading)) / static_cast<double>(run.parties.size());
-    // Clients are above members, and each kind is in ascending order.
-    parties_.assign(run.parties.begin(), run.parties.end());
-    std::ranges::sort(parties_, {}, [](const server::Address& one) {
-      return std::pair(one.kind != server::Address::Kind::Client, one.no);
-    });
+    parties_ = run.parties;
     draw_heading(run);
     for (const DrawnFact& one : run.facts) draw_band(*one.link);
     for (const DrawnFact& one : run.facts) draw_timer(*one.link, run);
@@ -230,14 +63,17 @@ class RunPainter {
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
 
+  template <class Moment>
+  double x_of(const Moment& moment) const {
+    return static_cast<double>(axis_.x_of(moment));
+  }
+
   double y_of(const server::Address& party) const {
     const auto row = static_cast<double>(std::ranges::find(parties_, party) - parties_.begin());
     return area_.top() + px(kRunHeading) + (lane_ * (row + 0.5));
   }
 
-  Point point_of(const WhyLink& link) const {
-    return {axis_.x_of(link), y_of(place_of_fact(link))};
-  }
+  Point point_of(const WhyLink& link) const { return {x_of(link), y_of(place_of_fact(link))}; }
 
   static Color color_of_fact(const WhyLink& link) {
     return is_alarming(link) || link.group == FactGroup::Stuck ? Color::Bad : Color::Text;
@@ -245,22 +81,18 @@ class RunPainter {
 
   void draw_heading(const DrawnRun& run) {
     const Rect line(area_.left(), area_.top() + px(4), area_.width(), px(20));
-    const double width =
-        std::min(line.width(), canvas_.text_width(run.title, Face::LabelStrong) + 2);
-    picture_.say(Rect(line.left(), line.top(), width, line.height()), run.title, Color::Text,
+    const std::string title = with_quotes(run.title);
+    const double width = std::min(line.width(), canvas_.text_width(title, Face::LabelStrong) + 2);
+    picture_.say(Rect(line.left(), line.top(), width, line.height()), title, Color::Text,
                  Face::LabelStrong);
     if (run.result != nullptr && line.width() > width + px(60)) {
       picture_.text(from_x(line, line.left() + width + px(10)), with_quotes(run.result->sentence),
                     run.result->is_bad ? Color::Bad : Color::Good, Face::Label);
     }
-    const bool is_fine = axis_.places().rbegin()->first.time - axis_.places().begin()->first.time <
-                         seconds(1).value();
     double free_from = area_.left();
     std::string last;
-    for (const auto& [moment, x] : axis_.places()) {
-      const std::int64_t millis = moment.time.value() / 1'000'000;
-      std::string label = is_fine ? text("{}.{:03} s", millis / 1'000, millis % 1'000)
-                                  : text("{}.{} s", millis / 1'000, millis % 1'000 / 100);
+    for (auto [place, label] : axis_.ticks()) {
+      const auto x = static_cast<double>(place);
       const double half = (canvas_.text_width(label, Face::Small) / 2) + 2;
       if (label == last || x - half < free_from || x + half > area_.right()) continue;
       picture_.text(Rect(x - half, line.bottom() + px(4), 2 * half, px(14)), label, Color::Muted,
@@ -292,7 +124,7 @@ class RunPainter {
     for (const explain::MemberRole& one : run.roles) {
       if (is_client || one.member != party.no) continue;
       if (role) {
-        draw_to(std::max(from.x(), axis_.x_of(one)));
+        draw_to(std::max(from.x(), x_of(one)));
         role_changes_.emplace_back(from, one.role);
       } else {
         picture_.text(below, std::string(one.role), Color::Muted, Face::Small);
@@ -326,10 +158,10 @@ class RunPainter {
     if (link.group != FactGroup::Fault || link.fact.until == Nanos(0)) return;
     const Point start = point_of(link);
     const double end =
-        link.fact.is_ongoing ? area_.right() : std::max(start.x(), axis_.x_of(link.fact.until));
+        link.fact.is_ongoing ? area_.right() : std::max(start.x(), x_of(link.fact.until));
     const Rect band(start.x(), start.y() - (lane_ / 2) + 2, end - start.x(), lane_ - 4);
     picture_.box(band, Color::RemovedTint);
-    if (end < axis_.x_of(Nanos(INT64_MAX)))
+    if (end < x_of(Nanos(INT64_MAX)))
       picture_.line(band.top_right(), band.bottom_right(), Color::Bad);
   }
 
@@ -337,7 +169,7 @@ class RunPainter {
   void draw_timer(const WhyLink& link, const DrawnRun& run) {
     if (!is_timer_fact(link)) return;
     const Point start = point_of(link);
-    const double deadline = axis_.x_of(link.fact.until);
+    const double deadline = x_of(link.fact.until);
     double end = deadline;
     for (const DrawnFact& one : run.facts) {
       const Point other = point_of(*one.link);
@@ -357,7 +189,7 @@ class RunPainter {
   void draw_wait(const WhyLink& link) {
     if (link.group != FactGroup::Stuck || link.fact.until == Nanos(0)) return;
     const Point start = point_of(link);
-    const Point end(std::max(start.x(), axis_.x_of(link.fact.until)), start.y());
+    const Point end(std::max(start.x(), x_of(link.fact.until)), start.y());
     picture_.line(start, end, Color::Bad, px(4));
     if (!link.fact.is_ongoing)
       picture_.line(end - Point(0, px(6)), end + Point(0, px(6)), Color::Bad, 2);
@@ -366,7 +198,7 @@ class RunPainter {
   void draw_message(const WhyLink& link) {
     const auto message = message_of_fact(link);
     if (!message) return;
-    const double x = axis_.x_of(link);
+    const double x = x_of(link);
     const double from = y_of(message->first);
     const double way = y_of(message->second) > from ? 1 : -1;
     const bool is_lost = link.group == FactGroup::Stuck;
@@ -386,7 +218,7 @@ class RunPainter {
     const Rect area = Rect::around(centre, px(radius_of(one)));
     taken_.push_back(area);
     if (!one.index) {
-      picture_.circle(centre, px(4), color_of_fact(*one.link));
+      picture_.circle(centre, px(kDetailRadius), color_of_fact(*one.link));
       picture_.item({.area = area, .name = with_quotes(one.link->sentence)});
       return;
     }
@@ -395,16 +227,6 @@ class RunPainter {
                    .name = with_quotes(
                        text("Fact {} in the picture: {}", *one.index + 1, one.link->sentence)),
                    .view_action = text("why link {}", *one.index + 1)});
-  }
-
-  static std::string label_of_fact(const WhyLink& link) {
-    if (const narration::Operand* command = link.fact.find("command"))
-      return narration::cut(command->text, 32);
-    const narration::Operand* time = link.fact.find("time");
-    const bool is_wait =
-        link.group == FactGroup::Stuck && link.fact.until != Nanos(0) && time != nullptr;
-    return is_wait ? text("{}, {}", link.label, narration::time_text(Nanos(time->number)))
-                   : link.label;
   }
 
   // The free corner of a mark that the fewest arrows cross. At an edge of the picture, the label moves inward.
@@ -463,17 +285,20 @@ double lanes_in(const std::vector<DrawnRun>& runs) {
 }  // namespace
 
 double answer_picture_height(const WhyModel& model) {
-  constexpr std::size_t kLeastFacts = 3;
-  const std::vector<DrawnRun> runs = runs_to_draw(model);
-  if (runs.front().facts.size() < kLeastFacts) return 0;
+  const std::vector<DrawnRun> runs = explain::runs_to_draw(model.answer, model.story);
   return (static_cast<double>(runs.size()) * kRunHeading) + (lanes_in(runs) * kLeastLane);
 }
 
 void draw_answer_picture(Picture& picture, const Canvas& canvas, const WhyModel& model,
                          const Rect& area) {
-  const std::vector<DrawnRun> runs = runs_to_draw(model);
-  const FactAxis axis(runs, canvas, area.left() + canvas.px(kLaneNames - kFactRadius),
-                      area.right());
+  const std::vector<DrawnRun> runs = explain::runs_to_draw(model.answer, model.story);
+  if (runs.empty()) return;
+  const auto width_of_mark = [&](double radius) {
+    return static_cast<std::int64_t>(std::ceil(canvas.px((2 * radius) + 2)));
+  };
+  const FactAxis axis(runs, {width_of_mark(kFactRadius), width_of_mark(kDetailRadius)},
+                      std::llround(area.left() + canvas.px(kLaneNames - kFactRadius)),
+                      static_cast<std::int64_t>(area.right()));
   const double headings = static_cast<double>(runs.size()) * canvas.px(kRunHeading);
   const double lane =
       std::min(canvas.px(kLargestLane), (area.height() - headings) / lanes_in(runs));

@@ -1,5 +1,4 @@
-// Draws the facts of any answer of Why?: a lane for each party, time to the right, faults as bands, and the run
-// without the cause below.
+// Paints the chart of any answer of Why? (why/answer_chart.h), for the window, the web app and exported reports.
 #pragma once
 
 #include "gui/scene/base/canvas.h"

@@ -10,11 +10,11 @@ std::optional<explain::WhyTopic> if_found(const Result<explain::WhyTopic>& topic
 
 }  // namespace
 
-std::optional<explain::WhyTopic> topic_of(const sim::Timeline& timeline, const Ref& item) {
+std::optional<explain::WhyTopic> topic_of(const explain::IndexedRun& run, const Ref& item) {
   using explain::WhyTopic;
-  if (item.kind == Ref::Kind::Request) return if_found(explain::parse_topic(timeline, item.text));
+  if (item.kind == Ref::Kind::Request) return if_found(explain::parse_topic(run, item.text));
   if (item.kind == Ref::Kind::Watcher)
-    return if_found(explain::topic_of_watcher(timeline, item.member, item.text));
+    return if_found(explain::topic_of_watcher(run, item.member, item.text));
   if (item.kind == Ref::Kind::Member)
     return WhyTopic(explain::MemberStateTopic{.member = item.member});
   if (item.kind == Ref::Kind::Entry)

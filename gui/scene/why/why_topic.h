@@ -9,6 +9,6 @@
 namespace orrery::scene {
 
 // Returns nothing for an item that cannot be asked about, such as a page of the backend.
-std::optional<explain::WhyTopic> topic_of(const sim::Timeline& timeline, const Ref& item);
+std::optional<explain::WhyTopic> topic_of(const explain::IndexedRun& run, const Ref& item);
 
 }  // namespace orrery::scene

@@ -60,6 +60,7 @@ class TracedRun {
   }
 
   void adopt(sim::Timeline run) { console_.interpreter.adopt(std::move(run)); }
+  const script::Interpreter& interpreter() const { return console_.interpreter; }
   const sim::Timeline& timeline() const { return console_.interpreter.timeline(); }
   const sim::World& world() const { return timeline().world(); }
 

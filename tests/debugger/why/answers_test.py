@@ -21,7 +21,7 @@ LOST_LEASE = f"{SETTLED}; {LEASE}; as c2: watch k --endpoints=n3; run 1s"
 def after(scenario, *commands):
     typed = "\n".join([*scenario.split("; "), 'echo "----"', *commands, ""])
     done = subprocess.run([ORRERY, "console"], input=typed, text=True, capture_output=True, check=False)
-    return done.stdout.split("----\n")[1] + done.stderr
+    return done.stdout.split("----\n", 1)[1] + done.stderr
 
 
 def answer(scenario, question):
@@ -258,10 +258,26 @@ class FirstView(unittest.TestCase):
         said = after(f"{LOST_LEASE}; partition n1 for 9s; run 12s", "why L1")
         self.assertLess(said.index("Try it"), said.index("Margin"))
 
-    def test_an_occurrence_does_not_depend_on_the_other_facts_of_the_answer(self):
+    def test_a_fact_names_its_step_as_a_mark_does(self):
         scenario = "cluster 1; settle; watch k; put k 1 &; put k 2 &; put k 3 &; settle"
         facts = answer(scenario, "key k")["facts"]
-        self.assertEqual([(one["line"], one["occurrence"]) for one in facts if one["kind"] == "wrote"], [("7", 3)])
+        writes = [(one["line"], one["step_id"]) for one in facts if one["kind"] == "wrote"]
+        self.assertEqual(writes, [("7", "holds-value(n1 6.1)@7")])
+
+    def test_a_report_draws_each_numbered_fact_on_the_lane_of_its_party(self):
+        scenario = f"{LOST_LEASE}; partition n1 for 9s; run 12s"
+        report = after(scenario, "why L1 --report")
+        chart = re.search(r"^    This run: .*?^    Without `partition n1 for 9s`: ", report, re.MULTILINE | re.DOTALL)[0]
+        lanes = dict(re.findall(r"^    ([cn]\d)  (.*)", chart, re.MULTILINE))
+        reply = answer(scenario, "L1")
+        places = {one["sentence"]: one["at"] for one in reply["facts"]}
+        columns = [lanes[places[one["sentence"]]].index(f"({no})") for no, one in enumerate(reply["links"], 1)]
+        self.assertEqual(columns, sorted(columns))
+        self.assertEqual([name for name, lane in lanes.items() if "#" in lane], ["n1"])
+
+    def test_a_request_that_only_a_later_step_has_is_unknown_although_the_run_was_read(self):
+        output = after(f"{SETTLED}; put a 1; put b 2", "why r2", "jump 145", "why r2")
+        self.assertIn("the requests up to this step are r1 to r1", output)
 
     def test_a_wait_cites_no_line(self):
         self.assertNotRegex(after(LATE_CRASH, "why r1 --details"), r"respond.*\.cc")

@@ -10,6 +10,7 @@
 
 #include <gmock/gmock.h>
 
+#include "script/console/debugger/question_reading.h"
 #include "script/console/syntax/script.h"
 #include "source_dir.h"
 #include "tests/debugger/script/console/console_fixture.h"
@@ -55,9 +56,10 @@ class ExplainedRun : public script::TestConsole {
   }
 
   const sim::Timeline& timeline() const { return interpreter.timeline(); }
+  IndexedRun indexed() const { return script::indexed_run(interpreter); }
 
   WhyQuestion question(std::string_view words) const {
-    return ask_why(timeline(), parse_topic(timeline(), words).value()).value();
+    return ask_why(timeline(), parse_topic(indexed(), words).value()).value();
   }
 
   WhyAnswer why(std::string_view words) const { return answer_why(timeline(), question(words)); }

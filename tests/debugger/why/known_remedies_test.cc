@@ -64,6 +64,7 @@ class StagedTrouble {
     play(text("run {}ms", between(least_millis, most_millis)));
   }
   const sim::Timeline& timeline() const { return console_.interpreter.timeline(); }
+  IndexedRun indexed() const { return script::indexed_run(console_.interpreter); }
 
   std::string script;
   std::string topic;
@@ -259,8 +260,8 @@ constexpr auto kCurable = std::to_array<TroubleStage>({
       run.begin();
       run.play(text("lock m --ttl={} --name a\nas c2: lock m --name b &\nrun 100ms\npause a", ttl));
       run.wait(ttl * 700, ttl * 1'400);
-      run.topic = to_text(filter_questions(offered_questions(run.timeline()),
-                                           run.timeline().world(), "a wait for the lock")
+      run.topic = to_text(filter_questions(offered_questions(run.indexed()), run.timeline().world(),
+                                           "a wait for the lock")
                               .all.at(0)
                               .topic,
                           run.timeline().world());
@@ -333,7 +334,7 @@ bool has_new_failure(const sim::Timeline& run, const Remedy& remedy) {
 void score_remedies(RemedyScore& score, TroubleStage stage, std::uint64_t seed) {
   StagedTrouble run(seed);
   stage(run);
-  const auto question = parse_topic(run.timeline(), run.topic).and_then([&](const WhyTopic& topic) {
+  const auto question = parse_topic(run.indexed(), run.topic).and_then([&](const WhyTopic& topic) {
     return ask_why(run.timeline(), topic);
   });
   const WhyAnswer answer = question ? answer_why(run.timeline(), *question) : WhyAnswer();

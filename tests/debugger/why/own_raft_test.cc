@@ -56,6 +56,20 @@ TEST(OwnRaft, TwoLeadersAreTracedToBothVotesAndTheCrashBetweenThem) {
           ".*n2 restarts.*n2 votes for n3 in term 1.*Not a cause: the cut link from n1 to n3"));
 }
 
+TEST(OwnRaft, AHandlerIsAFactWithOperands) {
+  const sim::Timeline run = two_leaders().interpreter.timeline();
+
+  const std::vector<WhyLink> links = ask_why(run, ViolationTopic{}).value().found.links;
+
+  const auto second = std::ranges::find(links, "own-second-vote",
+                                        [](const WhyLink& one) { return one.fact.id.kind; });
+  ASSERT_NE(second, links.end());
+  EXPECT_EQ(second->fact.at, server::member_address(2));
+  EXPECT_EQ(second->fact.to, server::member_address(3));
+  EXPECT_EQ(second->fact.operands, (narration::Operands{{"term", 1}, {"first", 1}}));
+  EXPECT_EQ(second->fact.time, sim::Timeline(run).world_at(second->step).now());
+}
+
 TEST(OwnRaft, WithoutTheProgramNothingIsMarkedAsTested) {
   const sim::Timeline run = two_leaders().interpreter.timeline();
 

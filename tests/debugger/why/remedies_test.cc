@@ -109,7 +109,8 @@ TEST(Remedies, RequiringALeaderTurnsASilentWatchIntoAnError) {
   EXPECT_THAT(to_text(answer),
               AllOf(HasSubstr("not require a leader"), HasSubstr("canceled with \"no leader\""),
                     HasSubstr(remedy.command)));
-  EXPECT_THAT(json_line(json_of(answer)), HasSubstr(R"("remedies":[{"name":"require-leader",)"));
+  EXPECT_THAT(json_line(json_of(answer, run.timeline(), nullptr)),
+              HasSubstr(R"("remedies":[{"name":"require-leader",)"));
   EXPECT_THAT(to_markdown(answer),
               HasSubstr("- **clientv3.WithRequireLeader** turns it into an error."));
   enter_remedy(run, remedy);
@@ -348,7 +349,7 @@ TEST(Remedies, AWaitForADeadHolderGetsAShorterTtl) {
   ExplainedRun run("lock job --ttl=15 --name a\nlock job --name b\npause a\nrun 18s");
   const WhyAnswer answer = answer_why(
       run.timeline(),
-      ask_why(run.timeline(), filter_questions(offered_questions(run.timeline()),
+      ask_why(run.timeline(), filter_questions(offered_questions(run.indexed()),
                                                run.timeline().world(), "a long wait for the lock")
                                   .all.at(0)
                                   .topic)

@@ -2,14 +2,17 @@
 #include "gui/session/explainer.h"
 
 #include <algorithm>
+#include <array>
 
+#include "base/strings/split.h"
 #include "course/bug_catalog/museum_scripts.h"
+#include "gui/scene/base/evidence_marks.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "gui/scene/source/source_workspace.h"
 #include "gui/scene/why/why_view.h"
 #include "gui/session/figure/slide_export.h"
-#include "tests/gui/session/headless_controller.h"
+#include "tests/gui/session/shown_screen.h"
 
 namespace orrery::gui {
 namespace {
@@ -100,6 +103,69 @@ TEST_F(WhyInTheWindow, Bug19179NamesTheCrashAndLeadsToTheFaultyLineBesideTheFixe
   EXPECT_THAT(shown("compare"), ContainsRegex("With the fix: [^\n]*k1[^\n]*; differs"));
   EXPECT_EQ(on_.branches().size(), 1U);
 }
+
+struct ChosenFactCase {
+  const char* lines;
+  const char* question;
+  const char* kind;
+  const char* view;
+  const char* shown;  // a pattern for the view's text, in which @ is the mark of a named item
+};
+
+class ChosenFact : public WhyInTheWindow, public ::testing::WithParamInterface<ChosenFactCase> {};
+
+TEST_P(ChosenFact, IsMarkedInTheViewThatDrawsItsComparison) {
+  const ChosenFactCase& given = GetParam();
+  on_.type("until leader != none|settle");
+  for (const std::string_view line : split_fields(given.lines, "|")) on_.execute(std::string(line));
+  on_.select({.kind = scene::Ref::Kind::Request, .text = "r1"});
+  why().apply(text("why words {}", given.question));
+  finish();
+  const std::vector<explain::WhyLink>& links = why().model().answer.links;
+  const auto link = std::ranges::find(links, std::string_view(given.kind),
+                                      [](const explain::WhyLink& one) { return one.fact.id.kind; });
+  ASSERT_NE(link, links.end()) << shown("why");
+
+  on_.execute(why().apply(text("why link {}", link - links.begin() + 1)));
+  finish();
+
+  const LayoutCover cover =
+      cover_layout(on_, *find_layout("overview")->layout, {}, why().featured_panels());
+  std::vector<std::string> panels;
+  for_each_panel(cover.root.value(), {1366, 560},
+                 [&](const std::string& name, scene::Size /*size*/) { panels.push_back(name); });
+  EXPECT_THAT(panels, ::testing::Contains(given.view));
+  std::string pattern = given.shown;
+  if (pattern.ends_with('@'))
+    pattern.replace(pattern.size() - 1, 1, text("[^\n]*{}", scene::kNamedSuffix));
+  EXPECT_THAT(draw_panel(on_, given.view, {320, 520}).text_twin(), ContainsRegex(pattern));
+}
+
+constexpr auto kChosenFactCases = std::to_array<ChosenFactCase>({
+    {"disk n1 slow 6s|crash n2|put color blue --endpoints=n3", "request", "wait-quorum",
+     "raft-logs", "n3 index 5@"},
+    {"disk n1 slow 6s|crash n2|put color blue --endpoints=n3", "request", "wait-quorum",
+     "raft-logs", "on 1 of 3 disks"},
+    {"lease grant 4|lease keep-alive L1 --endpoints=n1|partition n1 for 9s|run 7s", "L1",
+     "lease-ran-out", "leases", "L1@"},
+    {"lease grant 4|lease keep-alive L1 --endpoints=n1|partition n1 for 9s|run 7s", "L1",
+     "wait-peer", "request-trace", "keep-alive"},
+    {"as c2: watch a --endpoints=n1|crash n1 for 3s|put a 2 --endpoints=n3|put a 3 "
+     "--endpoints=n3|compact 3 --endpoints=n3|run 6s",
+     "w1", "watch-compacted", "watchers", "w1@"},
+    {"repeat 60 put k% v|put z 1|partition n2|put z 2 --endpoints=n3|get z --consistency=s "
+     "--endpoints=n2",
+     "request", "served-stale", "revisions", "z at revision 62@"},
+    {"put a 1|repeat 60 put k% v|compact 30|get a --rev=2", "request", "revision-compacted",
+     "revisions", "30@"},
+    {R"(put a 1|txn if value("a") = "2" then put b 1)", "request", "compare-false", "transaction",
+     "if value[^\n]*touched"},
+    {"user add root:pw|user grant-role root root|user add u:pw|auth enable|put a 1 --user=u:pw",
+     "request", "denied-no-role", "auth", "@"},
+    {"hold n1 apply|repeat 60 put k% v --endpoints=n3|get a --endpoints=n1", "request",
+     "wait-catch-up", "raft-logs", "n1 index 64@"},
+});
+INSTANTIATE_TEST_SUITE_P(Answers, ChosenFact, ::testing::ValuesIn(kChosenFactCases));
 
 TEST_F(WhyInTheWindow, AChosenFactCanBeOpenedAndTheAnswerComesBack) {
   on_.type("settle|crash n3|put a 1 --endpoints=n1");

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "why/question/slice.h"
 
 namespace orrery::explain {
 namespace {
@@ -13,6 +14,12 @@ constexpr std::size_t kMaxThingsBehind = 2;
 constexpr std::size_t kMaxPartsNamed = 4;
 constexpr std::size_t kMaxLinksBehind = 5;
 
+// Two topics can lead to the same fact, as a key and its lease do.
+bool have_one_outcome(const WhyQuestion& one, const WhyQuestion& other) {
+  if (one.found.links.empty() || other.found.links.empty()) return one.topic == other.topic;
+  return one.found.links.back().fact == other.found.links.back().fact;
+}
+
 std::vector<WhyQuestion> questions_behind(const sim::Timeline& timeline,
                                           const WhyCondition& condition) {
   std::vector<WhyQuestion> out;
@@ -21,9 +28,8 @@ std::vector<WhyQuestion> questions_behind(const sim::Timeline& timeline,
       if (out.size() == kMaxThingsBehind) return out;
       auto question = question_about(timeline, topic);
       if (!question) continue;
-      const bool is_new = std::ranges::none_of(out, [&](const WhyQuestion& one) {
-        return one.found.sentence == question->found.sentence;
-      });
+      const bool is_new = std::ranges::none_of(
+          out, [&](const WhyQuestion& one) { return have_one_outcome(one, *question); });
       if (is_new) out.push_back(*std::move(question));
       break;
     }
@@ -65,6 +71,22 @@ std::vector<WhyLink> links_behind(const std::vector<WhyQuestion>& questions, std
   return out;
 }
 
+// It is shown where the first thing behind it is.
+WhyLink outcome_of_condition(const sim::Timeline& timeline, const WhyCondition& condition,
+                             const std::vector<WhyQuestion>& behind) {
+  Slice slice(timeline, StepTopic{});
+  WhyLink out = slice
+                    .add_state("condition", timeline.position(), {},
+                               {{"condition", condition.text},
+                                {"value", std::string(condition.is_true ? "true" : "false")}})
+                    .link;
+  if (!behind.empty() && !behind.front().found.links.empty()) {
+    out.panel = behind.front().found.links.back().panel;
+    out.about = behind.front().found.links.back().about;
+  }
+  return out;
+}
+
 }  // namespace
 
 Result<WhyQuestion> question_about_condition(const sim::Timeline& timeline,
@@ -73,29 +95,22 @@ Result<WhyQuestion> question_about_condition(const sim::Timeline& timeline,
   const WhyCondition& condition = *topic.condition;
   const std::string_view value = condition.is_true ? "true" : "false";
   const std::vector<WhyQuestion> behind = questions_behind(timeline, condition);
-  const std::string values = values_text(condition);
   WhyQuestion out{.topic = topic,
                   .outcome = {},
                   .text = text("Why is `{}` {}?", condition.text, value),
                   .about = text("the condition `{}`", condition.text),
                   .position = timeline.position()};
-  out.found.sentence =
-      text("It is {}{}: {}.", value, condition.is_as_expected ? " now" : "", values);
+  std::vector<std::string> openings{text(
+      "It is {}{}: {}.", value, condition.is_as_expected ? " now" : "", values_text(condition))};
   for (const WhyQuestion& one : behind) {
-    out.found.sentence += " " + one.found.sentence;
+    openings.push_back(one.found.sentence);
     out.grace = std::max(out.grace, one.grace);
   }
+  out.found.sentence = joined(openings, " ");
   if (out.position == 0) return out;
   if (condition.value_in) out.outcome = ConditionFalseOutcome{};
   out.found.links = links_behind(behind, out.position);
-  WhyLink last{.role = LinkRole::Outcome,
-               .step = out.position,
-               .sentence = text("`{}` is {}.", condition.text, value)};
-  if (!behind.empty() && !behind.front().found.links.empty()) {
-    last.panel = behind.front().found.links.back().panel;
-    last.about = behind.front().found.links.back().about;
-  }
-  out.found.links.push_back(std::move(last));
+  out.found.links.push_back(outcome_of_condition(timeline, condition, behind));
   return out;
 }
 

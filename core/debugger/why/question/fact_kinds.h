@@ -106,6 +106,7 @@ inline constexpr auto kAll = std::to_array<FactKind>({
     {"cluster-young", kThen, Decision, "cluster", "too young", "the cluster had been running for only {time}"},
     {"not-joined", kThen, Decision, "cluster", "not joined", "{n} had not joined by then"},
     {"initial-state", kEnd, Result, "cluster", "start", "this is the initial state: nothing has happened yet"},
+    {"condition", kEnd, Result, "cluster", "{value}", "`{condition}` [is|was] {value}"},
     {"ran", kSetup, Sent, "clients", "commands", "{n} [runs|ran] {commands}"},
     {"several-ran", kSetup, Sent, "clients", "commands", "the scenario [runs|ran] {commands}"},
     // -- faults about which their step's own sentence says too little
@@ -474,6 +475,10 @@ inline constexpr auto kAll = std::to_array<FactKind>({
     {"lost-quorum", kRule, Deposed, "cluster", "steps down",
      "the leader {n} [hears|heard] from no quorum for an election timeout, and [steps|stepped] down"},
     {"leader-stopped", kRule, Deposed, "cluster", "stops", "the leader {n} [stops|stopped] running"},
+    {"first-vote", kSetup, Decision, "cluster", "first vote",
+     "{n} [casts|cast] its first vote of term {term}, for {m}"},
+    {"first-vote-own", kSetup, Decision, "cluster", "first vote",
+     "{n} [casts|cast] its first vote of term {term}, for itself"},
     {"vote-given", kRule, Decision, "cluster", "has voted",
      "{n} [refuses|refused] {m} its vote, having voted for {other} in term {term}"},
     {"vote-old-term", kRule, Decision, "cluster", "term {term}",

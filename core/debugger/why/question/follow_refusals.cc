@@ -407,17 +407,28 @@ void add_allowing_quorum(Slice& slice, const FollowedRequest& followed,
       .decides();
 }
 
+// The view that draws what the check has compared.
+std::string_view view_of_refusal(const narration::WordedFact& refusal) {
+  const auto has = [&](std::string_view name) {
+    return std::ranges::contains(refusal.operands, name, &narration::Operand::name);
+  };
+  if (has("auth-revision")) return "auth";
+  return has("revision") ? "revisions" : fact_kinds::kTrace;
+}
+
 }  // namespace
 
 void follow_check(Slice& slice, const Decision& decision, const trace::TracedRequest* request) {
+  narration::WordedFact refusal = trace::refusal_fact(decision);
+  const std::string_view view = view_of_refusal(refusal);
   SlicedFact& fact =
-      slice.add_check(trace::refusal_fact(decision), decision.step, decision.member).decides();
+      slice.add_check(std::move(refusal), decision.step, decision.member, view).decides();
   if (request != nullptr && request->is_watch) {
     fact.in_view("watchers");
   } else if (const GuardRecord* guard = decision.failed_guard()) {
     fact.cites(*guard);
   }
-  if (trace::is_denial(decision.error->code) && request == nullptr) fact.in_view("auth");
+  if (trace::is_denial(decision.error->code)) fact.in_view("auth");
   follow_operands(slice, decision, request);
 }
 

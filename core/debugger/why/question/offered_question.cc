@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "sim/world_lookups.h"
+#include "why/question/indexed_run.h"
 #include "why/question/lock_wait.h"
 
 namespace orrery::explain {
@@ -27,25 +28,25 @@ void offer_near_key(OfferedQuestions& out, const sim::World& world, const KeyTop
 
 }  // namespace
 
-OfferedQuestions offered_questions(const sim::Timeline& timeline,
+OfferedQuestions offered_questions(const IndexedRun& run,
                                    const ProgressCallback& progress_callback) {
-  const sim::World& world = timeline.world();
+  const sim::World& world = run.timeline.world();
   OfferedQuestions out;
-  offer_requests(out, timeline, nullptr, progress_callback);
+  offer_requests(out, run, nullptr, progress_callback);
   offer_watches(out, world, nullptr);
   offer_keys(out, world, nullptr);
   offer_leases(out, world, nullptr);
   offer_locks(out, world);
   offer_entries(out, world, nullptr);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) offer_member(out, world, no);
-  offer_events(out, timeline, progress_callback);
+  offer_events(out, run.timeline, progress_callback);
   return out;
 }
 
-OfferedQuestions offered_about(const sim::Timeline& timeline, const WhyTopic& item) {
-  const sim::World& world = timeline.world();
+OfferedQuestions offered_about(const IndexedRun& run, const WhyTopic& item) {
+  const sim::World& world = run.timeline.world();
   OfferedQuestions out;
-  if (const RequestTopic* request = request_in(item)) offer_requests(out, timeline, request);
+  if (const RequestTopic* request = request_in(item)) offer_requests(out, run, request);
   if (const WatchTopic* watch = watch_in(item)) {
     if (watch->created != 0) out.push_back({*watch, "Why did this watch receive what it did?"});
     if (watch->created == 0) offer_watches(out, world, watch);

@@ -15,6 +15,8 @@
 
 namespace orrery::explain {
 
+struct IndexedRun;
+
 // How likely a user is to ask, before a word is typed.
 enum class Notability : std::uint8_t {
   Ordinary,  // all went as usual
@@ -47,15 +49,15 @@ struct OfferedQuestion {
 using OfferedQuestions = std::vector<OfferedQuestion>;
 
 // All of them. It replays the end of the run. If the callback cancels that, the list is incomplete.
-OfferedQuestions offered_questions(const sim::Timeline& timeline,
+OfferedQuestions offered_questions(const IndexedRun& run,
                                    const ProgressCallback& progress_callback = {});
 // Those about the key, watch, member, entry, lease, request or step of a topic, with the item's own question first. It
 // is empty if the run has no such thing.
-OfferedQuestions offered_about(const sim::Timeline& timeline, const WhyTopic& item);
+OfferedQuestions offered_about(const IndexedRun& run, const WhyTopic& item);
 
 // -- the parts of the list. Each adds the questions about the one thing, or about all such things if it is null.
 
-void offer_requests(OfferedQuestions& out, const sim::Timeline& timeline, const RequestTopic* only,
+void offer_requests(OfferedQuestions& out, const IndexedRun& run, const RequestTopic* only,
                     const ProgressCallback& progress_callback = {});
 void offer_watches(OfferedQuestions& out, const sim::World& world, const WatchTopic* only);
 void offer_keys(OfferedQuestions& out, const sim::World& world, const KeyTopic* only);

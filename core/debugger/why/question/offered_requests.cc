@@ -6,8 +6,8 @@
 #include "base/text.h"
 #include "narration/key_and_entry_format.h"
 #include "trace/backward_search.h"
-#include "trace/event_index.h"
 #include "trace/request_text.h"
+#include "why/question/indexed_run.h"
 #include "why/question/offered_question.h"
 #include "why/question/world_facts.h"
 
@@ -109,27 +109,29 @@ void add_simulated_calls(std::vector<MadeCall>& out, const sim::World& world,
 
 MadeCall real_call(const trace::TracedRequest& one, const sim::Timeline& timeline) {
   const bool has_ended = one.has_ended(timeline.position());
+  const trace::RpcAttempt* attempt = one.attempt_at(timeline.position());
   MadeCall out{.topic = {.client = one.client, .call = one.call},
                .request = &one.request,
                .end = has_ended ? CallEnd::Succeeded : CallEnd::Waiting,
                .began = one.began,
                .took = Nanos((has_ended ? one.ended : timeline.world().now()) - one.began),
-               .via = one.attempts.empty() ? 0 : one.attempts.back().member};
+               .via = attempt == nullptr ? 0 : attempt->member};
   if (has_ended && one.error) out.set_error(*one.error);
   if (one.outcome_at(timeline.position()) == trace::RequestOutcome::CompareFailed)
     out.end = CallEnd::CompareFailed;
   return out;
 }
 
-OfferedQuestion real_watch_question(const trace::TracedRequest& one) {
-  const bool has_ended = one.last_step != 0;
+OfferedQuestion real_watch_question(const trace::TracedRequest& one, std::size_t position) {
+  const bool has_ended = one.has_ended(position);
+  const bool has_failed = has_ended && one.error;
   return {.topic = WatchTopic{.client = one.client, .watch = one.call, .created = one.first_step},
           .text = text("Why did c{}'s \"{}\" {}?", one.client, narration::cut(one.text, 60),
                        has_ended ? "end" : "receive no more"),
-          .notability = one.error ? Notability::Harmful : Notability::Possible,
+          .notability = has_failed ? Notability::Harmful : Notability::Possible,
           .subjects = "watch event",
           .claims = "stop | lose | silent | not receive | not get | not event",
-          .error = one.error ? one.error->detail : "",
+          .error = has_failed ? one.error->detail : "",
           .when = one.began};
 }
 
@@ -323,21 +325,23 @@ void offer_calls(OfferedQuestions& out, const sim::World& world,
 
 }  // namespace
 
-void offer_requests(OfferedQuestions& out, const sim::Timeline& timeline, const RequestTopic* only,
+void offer_requests(OfferedQuestions& out, const IndexedRun& run, const RequestTopic* only,
                     const ProgressCallback& progress_callback) {
   std::vector<MadeCall> calls;
+  const sim::Timeline& timeline = run.timeline;
   add_simulated_calls(calls, timeline.world(), only);
-  trace::EventIndex index;
   // The world forgets a real client's call once it has ended.
   const bool has_real_clients =
       trace::last_action(timeline, timeline.position(), [](const sim::Action& action) {
         return sim::submitted<client::ExternalClientCommand>(action) != nullptr;
       }) != 0;
+  std::span<const trace::TracedRequest> requests;
   if (has_real_clients && (only == nullptr || calls.empty()))
-    index.follow_to(timeline, timeline.position(), progress_callback);
-  for (const trace::TracedRequest& one : index.requests().all()) {
+    requests = run.requests(progress_callback);
+  for (const trace::TracedRequest& one : requests) {
     if (!one.is_external) continue;
-    if (one.is_watch && only == nullptr) out.push_back(real_watch_question(one));
+    if (one.is_watch && only == nullptr)
+      out.push_back(real_watch_question(one, timeline.position()));
     if (!one.is_watch &&
         (only == nullptr || (only->client == one.client && only->call == one.call)))
       calls.push_back(real_call(one, timeline));

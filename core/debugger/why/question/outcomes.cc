@@ -1,5 +1,6 @@
 // Looks for a question's outcome in a replayed world. Leaving out a fault shifts the timing of everything after it, so
-// an outcome names no step, revision or ID, and one that is about to happen counts as the same.
+// an outcome names no step, revision or ID, and one that is about to happen counts as the same. Whether it is,
+// a copy of the world shows by going on.
 #include <algorithm>
 
 #include "base/overloaded.h"
@@ -38,14 +39,25 @@ OutcomeCheck look_for(const TokenRejectedOutcome& outcome, const WhyTopic& topic
 
 // -- keys and leases
 
-// Whether the leader is about to find that the lease has expired, or has revoked it ahead of the other members. A
-// client renews a lease with two thirds of its TTL left.
+// Only a lease that has less than a second left is worth the steps. The leader looks for it every 500 ms.
 bool is_about_to_expire(const sim::World& world, LeaseId id) {
   const std::uint32_t leader = sim::leader_number(world);
   if (leader == 0 || id == LeaseId(0)) return false;
-  const lease::Lease* lease = world.member(leader).running().lessor.find(id);
-  return lease == nullptr ||
-         (lease->expiry && *lease->expiry <= world.clock_of(leader) + seconds(1).value());
+  const auto has_time_left = [&](const sim::World& then) {
+    const server::VolatileState* memory = sim::find_running(then, leader);
+    const lease::Lease* lease = memory == nullptr ? nullptr : memory->lessor.find(id);
+    return lease != nullptr &&
+           (!lease->expiry || *lease->expiry > then.clock_of(leader) + seconds(1).value());
+  };
+  bool has_ended = false;
+  return !has_time_left(world) && comes_about(world, seconds(2), [&](const sim::World& then) {
+    has_ended = !has_lease(then, id);
+    return has_ended || has_time_left(then);
+  }) && has_ended;
+}
+
+OutcomeCheck yet_to_come(std::string clause) {
+  return {.kind = OutcomeCheck::Kind::Same, .clause = std::move(clause), .is_yet_to_come = true};
 }
 
 OutcomeCheck look_for(const KeyStateOutcome& outcome, const WhyTopic& /*topic*/,
@@ -55,11 +67,10 @@ OutcomeCheck look_for(const KeyStateOutcome& outcome, const WhyTopic& /*topic*/,
   if (memory == nullptr) return unknown("the member is down");
   const Blob key(outcome.key);
   const std::string state = key_state_text(*memory, key);
-  const bool is_about_to_go =
-      outcome.is_absent && is_about_to_expire(world, memory->lessor.lease_of(key));
-  if (state == outcome.state || !is_about_to_go)
-    return same_if(state == outcome.state, outcome.state, state);
-  return {OutcomeCheck::Kind::Same, state + ", but its lease is about to end"};
+  if (state == outcome.state) return {OutcomeCheck::Kind::Same, state};
+  if (outcome.is_absent && is_about_to_expire(world, memory->lessor.lease_of(key)))
+    return yet_to_come(state + ", but its lease is about to end");
+  return {OutcomeCheck::Kind::Different, state};
 }
 
 OutcomeCheck survival_of(const sim::World& world, LeaseId id) {
@@ -90,7 +101,8 @@ OutcomeCheck check_lease(const sim::World& world, LeaseId id, const std::string&
   if (was_alive && exists) return survival_of(world, id);
   if (was_alive) return {OutcomeCheck::Kind::Different, "the lease has ended"};
   if (!exists) return {OutcomeCheck::Kind::Same, "the lease ends"};
-  return same_if(is_about_to_expire(world, id), "the lease is about to end", "the lease lives on");
+  if (is_about_to_expire(world, id)) return yet_to_come("the lease is about to end");
+  return {OutcomeCheck::Kind::Different, "the lease lives on"};
 }
 
 OutcomeCheck look_for(const LeaseGoneOutcome& outcome, const WhyTopic& /*topic*/,
@@ -173,28 +185,29 @@ bool is_handing_over(const sim::World& world, std::uint32_t leader) {
          });
 }
 
-// A leader whose clock has slowed down may still send a last heartbeat, which only puts off the election.
-bool beats_too_rarely(const sim::World& world, std::uint32_t leader) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const trace::Obstacle obstacle = trace::heartbeat_obstacle(world, leader, no);
-    if (no == leader || !world.member(no).up()) continue;
-    if (std::ranges::count(obstacle.blockers, trace::Blocker::Kind::SlowClock,
-                           &trace::Blocker::kind) == 0)
-      return false;
-  }
-  return world.member_count() > 1;
+// A leader that hands over, or whose clock is slow, still sends heartbeats for a while. Any other fault may end in a
+// later line, which a copy of the world would not play.
+bool is_about_to_be_replaced(const sim::World& world, std::uint32_t leader) {
+  const sim::Clock* clock = world.clocks().find(leader);
+  const bool is_slow = clock != nullptr && clock->pace() < sim::kRightPace;
+  if (!is_slow && !is_handing_over(world, leader)) return false;
+  const Term term = world.member(leader).running().raft.term();
+  const Nanos within(3 * world.settings_of(leader).raft.election_timeout().value());
+  return comes_about(world, within, [&](const sim::World& then) {
+    return std::ranges::any_of(sim::all_running(then), [&](const server::VolatileState* memory) {
+      return memory->raft.term() > term;
+    });
+  });
 }
 
 // Which member wins depends on the random timeouts.
 OutcomeCheck look_for(const LeaderChangedOutcome& outcome, const WhyTopic& /*topic*/,
                       const sim::World& world) {
   const std::uint32_t leader = steady_leader(world);
-  bool stays = false;
-  if (leader != 0 && !is_handing_over(world, leader) && !beats_too_rarely(world, leader)) {
-    const Term term = world.member(leader).running().raft.term();
-    stays = term < outcome.term || (term == outcome.term && leader == outcome.previous);
-  }
-  return same_if(!stays, "there is an election", text("n{} stays the leader", leader));
+  const Term term = leader == 0 ? Term(0) : world.member(leader).running().raft.term();
+  const bool is_old = term < outcome.term || (term == outcome.term && leader == outcome.previous);
+  return same_if(leader == 0 || !is_old || is_about_to_be_replaced(world, leader),
+                 "there is an election", text("n{} stays the leader", leader));
 }
 
 OutcomeCheck look_for(const LeaderStayedOutcome& outcome, const WhyTopic& /*topic*/,

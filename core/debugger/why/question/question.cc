@@ -11,9 +11,9 @@
 #include "narration/lock_holders.h"
 #include "narration/step_context.h"
 #include "sim/world_lookups.h"
-#include "trace/event_index.h"
 #include "trace/step_subject.h"
 #include "why/question/condition.h"
+#include "why/question/indexed_run.h"
 #include "why/question/subjects.h"
 
 namespace orrery::explain {
@@ -145,8 +145,9 @@ std::optional<std::uint32_t> member_in(const WhyTopic& topic) {
 
 }  // namespace
 
-Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t member,
+Result<WhyTopic> topic_of_watcher(const IndexedRun& run, std::uint32_t member,
                                   std::string_view name) {
+  const sim::Timeline& timeline = run.timeline;
   const std::vector<std::string_view> parts = split_fields(name, "s/");
   const server::VolatileState* memory = sim::find_running(timeline.world(), member);
   const server::StreamLane* stream = memory == nullptr || parts.size() != 2
@@ -162,14 +163,13 @@ Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t m
     if (watch.stream == stream->client_stream && watch.watch_id == id) out.watch = number;
   }
   if (out.watch != 0) return out;
-  trace::EventIndex index;
-  index.follow(timeline, timeline.position());
-  for (const trace::TracedRequest& one : index.requests().all()) {
+  for (const trace::TracedRequest& one : run.requests()) {
+    const trace::RpcAttempt* attempt = one.attempt_at(timeline.position());
     if (!one.is_watch || one.client != out.client || one.call != stream->client_stream ||
-        one.attempts.empty())
+        attempt == nullptr)
       continue;
     const trace::Milestone* received =
-        one.attempts.back().find(trace::TraceStage::Received, timeline.position());
+        attempt->find(trace::TraceStage::Received, timeline.position());
     if (received != nullptr && received->number == id) out.created = one.first_step;
   }
   out.watch = stream->client_stream;

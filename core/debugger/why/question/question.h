@@ -21,6 +21,8 @@
 
 namespace orrery::explain {
 
+struct IndexedRun;
+
 // What can be said without a replay.
 struct UntestedAnswer {
   std::string sentence;
@@ -67,6 +69,8 @@ struct OutcomeCheck {
   Nanos changes_at = {};
   std::int64_t delay = 0;  // how much later than in the run the replay's lines came by then
   result::ClientResult result = {};  // set for a ResultOutcome
+  bool is_yet_to_come =
+      false;  // it counts as the same only because the world has it a moment later
 };
 
 // The error of work on a question that its ProgressCallback has canceled.
@@ -76,7 +80,7 @@ inline std::unexpected<Error> question_canceled() {
 
 // Parses the argument of `why`: "w2", "key k1", "n3", "353". An empty one names the step at the cursor.
 // Errors: InvalidArgument, if the words are malformed; NotFound, if the run has no thing of that name.
-Result<WhyTopic> parse_topic(const sim::Timeline& timeline, std::string_view words,
+Result<WhyTopic> parse_topic(const IndexedRun& run, std::string_view words,
                              const ProgressCallback& progress_callback = {});
 // Whether the words have the shape of a topic, even of one that the run lacks. "key a" has, and "key is gone" has not.
 bool is_topic(const sim::Timeline& timeline, std::string_view words);
@@ -85,7 +89,7 @@ std::vector<std::string> topic_nouns();
 // The inverse of parse_topic(). It calls a watch or a lease by its name if the world has one for it.
 std::string to_text(const WhyTopic& topic, const sim::World& world);
 // The client's watch behind a member's watcher, whose name is "s3/0". Errors: NotFound.
-Result<WhyTopic> topic_of_watcher(const sim::Timeline& timeline, std::uint32_t member,
+Result<WhyTopic> topic_of_watcher(const IndexedRun& run, std::uint32_t member,
                                   std::string_view name);
 
 // The question about the topic as of the timeline's cursor. Errors: NotFound, if the run has no such thing.

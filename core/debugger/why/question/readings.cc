@@ -17,6 +17,7 @@
 #include "narration/key_and_entry_format.h"
 #include "narration/list_format.h"
 #include "why/question/filter_words.h"
+#include "why/question/indexed_run.h"
 #include "why/question/question.h"
 
 namespace orrery::explain {
@@ -300,11 +301,11 @@ std::string doubt_text(const Readings& readings) {
               narration::format_list(words));
 }
 
-std::vector<Reading> questions_about(const sim::Timeline& timeline, const WhyTopic& item) {
+std::vector<Reading> questions_about(const IndexedRun& run, const WhyTopic& item) {
   std::vector<Reading> out;
-  for (const OfferedQuestion& one : offered_about(timeline, item)) {
+  for (const OfferedQuestion& one : offered_about(run, item)) {
     if (out.size() < kMaxReadings && !std::ranges::contains(out, one.topic, &Reading::topic))
-      out.push_back(reading_of(one, timeline.world()));
+      out.push_back(reading_of(one, run.timeline.world()));
   }
   return out;
 }

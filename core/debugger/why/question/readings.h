@@ -53,6 +53,6 @@ std::string doubt_text(const Readings& readings);
 
 // The first of offered_about(), for a menu. parse_topic() gives the topic of "r12", and topic_of_watcher() that of
 // "s3/0".
-std::vector<Reading> questions_about(const sim::Timeline& timeline, const WhyTopic& item);
+std::vector<Reading> questions_about(const IndexedRun& run, const WhyTopic& item);
 
 }  // namespace orrery::explain

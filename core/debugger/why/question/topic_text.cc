@@ -13,9 +13,9 @@
 #include "base/utf8.h"
 #include "narration/evidence.h"
 #include "sim/world_lookups.h"
-#include "trace/event_index.h"
 #include "trace/request_text.h"
 #include "why/question/filter_words.h"
+#include "why/question/indexed_run.h"
 #include "why/question/lock_wait.h"
 #include "why/question/question.h"
 #include "why/question/world_facts.h"
@@ -230,15 +230,13 @@ FoundCall last_call_of_user(const sim::World& world) {
   });
 }
 
-Result<WhyTopic> parse_request(const sim::Timeline& timeline, const std::string& name,
+Result<WhyTopic> parse_request(const IndexedRun& run, const std::string& name,
                                const ProgressCallback& progress_callback) {
   if (const auto direct = of_client(name)) return RequestTopic{direct->client, direct->watch};
-  const FoundCall last = last_call_of_user(timeline.world());
+  const FoundCall last = last_call_of_user(run.timeline.world());
   if (name.empty() && last) return RequestTopic{last.client, last.number};
-  trace::EventIndex index;
-  if (!index.follow_to(timeline, timeline.position(), progress_callback))
-    return question_canceled();
-  const std::vector<trace::TracedRequest>& all = index.requests().all();
+  const std::span<const trace::TracedRequest> all = run.requests(progress_callback);
+  if (!progress_callback.lasts(0, 0)) return question_canceled();
   if (all.empty()) {
     return fail(Errc::NotFound,
                 "no request has been sent up to this step; send one, as in `put hello world`");
@@ -250,12 +248,12 @@ Result<WhyTopic> parse_request(const sim::Timeline& timeline, const std::string&
                                    excerpt(name), all.size()));
 }
 
-Result<WhyTopic> parse_watch(const sim::Timeline& timeline, const std::string& name,
+Result<WhyTopic> parse_watch(const IndexedRun& run, const std::string& name,
                              const ProgressCallback& progress_callback) {
-  if (const auto named = named_watch(timeline, name)) return *named;
-  if (const auto own = watch_of_program(timeline.world(), name)) return *own;
+  if (const auto named = named_watch(run.timeline, name)) return *named;
+  if (const auto own = watch_of_program(run.timeline.world(), name)) return *own;
   if (const auto direct = of_client(name)) return *direct;
-  if (numbered(name, 'r')) return parse_request(timeline, name, progress_callback);
+  if (numbered(name, 'r')) return parse_request(run, name, progress_callback);
   if (name.empty()) {
     return fail(Errc::NotFound,
                 "no watch has been started up to this step; start one, as in `watch hello`");
@@ -401,9 +399,9 @@ WhyTopic leadership_topic(const TopicForm& form) {
                        form.expected == UserExpects::Present ? form.expected : UserExpects::Unsaid};
 }
 
-Result<WhyTopic> topic_of_form(const sim::Timeline& timeline, const TopicForm& form,
+Result<WhyTopic> topic_of_form(const IndexedRun& run, const TopicForm& form,
                                const ProgressCallback& progress_callback) {
-  const auto member = member_of_form(timeline.world(), form);
+  const auto member = member_of_form(run.timeline.world(), form);
   if (!member) return fail(member.error());
   const auto with_form = [&](Result<WhyTopic> topic) {
     return topic ? in_form(*std::move(topic), form) : topic;
@@ -411,13 +409,12 @@ Result<WhyTopic> topic_of_form(const sim::Timeline& timeline, const TopicForm& f
   switch (form.noun->thing) {
     case Thing::Request:
     case Thing::Allowed:
-    case Thing::Slow: return with_form(parse_request(timeline, form.name, progress_callback));
+    case Thing::Slow: return with_form(parse_request(run, form.name, progress_callback));
     case Thing::Lock: return LockTopic{form.name, form.noun->word == "holders"};
     case Thing::ReceivedEvent:
     case Thing::Watch:
-    case Thing::PreviousValue:
-      return with_form(parse_watch(timeline, form.name, progress_callback));
-    case Thing::Lease: return with_form(parse_lease(timeline.world(), form.name));
+    case Thing::PreviousValue: return with_form(parse_watch(run, form.name, progress_callback));
+    case Thing::Lease: return with_form(parse_lease(run.timeline.world(), form.name));
     case Thing::Key: return KeyTopic{form.name, *member, form.expected};
     case Thing::Entry:
       return EntryTopic{Index(whole_number(form.name).value_or(0)), *member, form.expected};
@@ -535,8 +532,9 @@ bool is_topic(const sim::Timeline& timeline, std::string_view words) {
   return is_quoted || !continues_sentence(timeline, form);
 }
 
-Result<WhyTopic> parse_topic(const sim::Timeline& timeline, std::string_view words,
+Result<WhyTopic> parse_topic(const IndexedRun& run, std::string_view words,
                              const ProgressCallback& progress_callback) {
+  const sim::Timeline& timeline = run.timeline;
   const auto all = topic_words(words);
   if (!all) return fail(all.error());
   if (all->empty()) return StepTopic{timeline.position()};
@@ -552,7 +550,7 @@ Result<WhyTopic> parse_topic(const sim::Timeline& timeline, std::string_view wor
              form.rest.empty() ? ""
                                : text(", found {} after {}", excerpt(form.rest), form.noun->word)));
   }
-  auto out = topic_of_form(timeline, form, progress_callback);
+  auto out = topic_of_form(run, form, progress_callback);
   const auto* member = out ? get_if<MemberStateTopic>(&*out) : nullptr;
   if (member == nullptr || all->size() != 2 || form.expected == UserExpects::Unsaid) return out;
   if (form.expected == UserExpects::Present) return CandidateTopic{member->member};

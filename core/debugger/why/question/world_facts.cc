@@ -336,18 +336,12 @@ std::optional<mvccpb::Event> first_missing_event(const sim::World& world,
 
 bool is_on_its_way(const sim::World& world, std::uint32_t client, std::uint64_t watch,
                    const mvccpb::Event& event, Nanos within) {
-  constexpr int kMaxSteps = 2'000;
-  sim::World later = world;
   std::uint64_t events = find_watch(world, client, watch)->events;
-  for (int i = 0; i < kMaxSteps && later.now() - world.now() < within.value(); ++i) {
-    const std::optional<sim::Action> action = later.next();
-    if (!action || !later.perform(*action)) break;
+  return comes_about(world, within, [&](const sim::World& later) {
     const client::Watch& then = *find_watch(later, client, watch);
-    if (std::exchange(events, then.events) != then.events &&
-        received_by(then).contains(identity_of(event)))
-      return true;
-  }
-  return false;
+    return std::exchange(events, then.events) != then.events &&
+           received_by(then).contains(identity_of(event));
+  });
 }
 
 std::string event_summary(const mvccpb::Event& event) {

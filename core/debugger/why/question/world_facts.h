@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
@@ -12,6 +13,20 @@
 #include "why/question/outcome.h"
 
 namespace orrery::explain {
+
+// Whether a copy of the world that simply goes on meets the condition within this time. The scenario's later lines are
+// not played.
+template <class Predicate>
+bool comes_about(sim::World world, Nanos within, const Predicate& holds) {
+  constexpr int kMaxSteps = 2'000;
+  const Nanos end = world.now() + within.value();
+  for (int i = 0; i < kMaxSteps && world.now() < end; ++i) {
+    const std::optional<sim::Action> action = world.next();
+    if (!action || !world.perform(*action)) break;
+    if (holds(std::as_const(world))) return true;
+  }
+  return false;
+}
 
 // -- members
 

@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kMaxTellingMessages = 3;
 
 Result<explain::WhyTopic> topic_of_result(const result::ClientResult& got,
-                                          const sim::Timeline& timeline) {
+                                          const script::Interpreter& run) {
   using enum result::ClientResult::Kind;
   if (got.work.kind == result::StartedWork::Kind::Call) {
     const explain::RequestTopic request{got.work.client, got.work.call};
@@ -25,7 +25,7 @@ Result<explain::WhyTopic> topic_of_result(const result::ClientResult& got,
   }
   if (got.kind == TwoHolders) return explain::LockTopic{got.work.name, true};
   return explain::parse_topic(
-      timeline,
+      script::indexed_run(run),
       text("{}{}", got.kind == RepeatedEvent ? "repeated-event " : "", quoted(got.work.name)));
 }
 
@@ -33,8 +33,7 @@ Result<explain::WhyTopic> topic_of_result(const result::ClientResult& got,
 Result<explain::WhyTopic> topic_of_find(const Find& find, const UserReport& report,
                                         const scenario::LinePlayer& faulted,
                                         const scenario::LinePlayer& control) {
-  if (find.subject)
-    return topic_of_result(find.trial.results[*find.subject].client, faulted.run().timeline());
+  if (find.subject) return topic_of_result(find.trial.results[*find.subject].client, faulted.run());
   if (!find.trial.broken.empty())
     return explain::ViolationTopic{find.trial.broken.front().invariant};
   if (faulted.witness().elections().size() > control.witness().elections().size())

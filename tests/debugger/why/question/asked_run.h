@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "script/console/debugger/question_reading.h"
 #include "tests/debugger/trace/traced_run.h"
 #include "why/question/question.h"
 
@@ -30,8 +31,10 @@ class AskedRun : public trace::testing::TracedRun {
     play(lines);
   }
 
+  IndexedRun indexed() const { return script::indexed_run(interpreter()); }
+
   Result<WhyQuestion> try_ask(std::string_view words) const {
-    return parse_topic(timeline(), words).and_then([&](const WhyTopic& topic) {
+    return parse_topic(indexed(), words).and_then([&](const WhyTopic& topic) {
       return question_about(timeline(), topic);
     });
   }

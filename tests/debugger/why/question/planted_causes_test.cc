@@ -9,6 +9,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "tests/debugger/why/question/planted_run.h"
+#include "why/question/indexed_run.h"
 #include "why/why_job.h"
 
 namespace orrery::explain::testing {
@@ -39,9 +40,11 @@ TEST(PlantedCauses, TheCauseIsNamedAndNoHarmlessFaultIsBlamed) {
   PlantedScore score;
   for (std::uint64_t seed = first; seed < first + count; ++seed) {
     const PlantedRun run = planted_run(seed);
-    const auto question = parse_topic(run.timeline, run.topic).and_then([&](const WhyTopic& topic) {
-      return ask_why(run.timeline, topic);
-    });
+    trace::EventIndex events;
+    const auto question =
+        parse_topic({run.timeline, events}, run.topic).and_then([&](const WhyTopic& topic) {
+          return ask_why(run.timeline, topic);
+        });
     ASSERT_TRUE(question) << question.error().detail << "\n" << run.script;
     const WhyAnswer answer = answer_why(run.timeline, *question);
     if (score_answer(score, run, answer)) continue;

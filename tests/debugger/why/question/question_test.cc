@@ -87,7 +87,7 @@ TEST(Question, AWatcherOnAPartitionedMemberIsStarvedAndNotJustSynced) {
   EXPECT_EQ(question.found.links.front().label, "watch k");
   EXPECT_THAT(chain_of(question), HasSubstr("Trigger: n3 is partitioned"));
   const auto selected =
-      question_about(run.timeline(), topic_of_watcher(run.timeline(), 3, "s1/0").value());
+      question_about(run.timeline(), topic_of_watcher(run.indexed(), 3, "s1/0").value());
   EXPECT_EQ(selected.value().text, question.text);
 }
 

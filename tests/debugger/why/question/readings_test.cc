@@ -62,13 +62,13 @@ TEST(OfferedQuestions, AnItemHasItsOwn) {
       "lease grant 60\nput k 1 --lease L1\nwatch k &\nsettle\nput k 2 --lease L1\nput j 1\ncrash "
       "n3\nsettle");
   for (const char* item : {"key k", "key j", "w1", "n1", "n2", "n3", "entry 6", "L1", "r2", "7"}) {
-    const WhyTopic topic = parse_topic(run.timeline(), item).value();
-    const auto questions = questions_about(run.timeline(), topic);
+    const WhyTopic topic = parse_topic(run.indexed(), item).value();
+    const auto questions = questions_about(run.indexed(), topic);
     ASSERT_FALSE(questions.empty()) << item;
     EXPECT_EQ(questions.front().topic, topic) << item;
     for (const Reading& one : questions) EXPECT_TRUE(ask_why(run.timeline(), one.topic)) << item;
   }
-  EXPECT_TRUE(questions_about(run.timeline(), MemberStateTopic{9}).empty());
+  EXPECT_TRUE(questions_about(run.indexed(), MemberStateTopic{9}).empty());
 }
 
 // -- the filter

@@ -47,10 +47,10 @@ TEST(TopicText, EachFormIsParsedAndWrittenBackInAFormThatMeansTheSame) {
       {"panic", "panic"}};
   for (const auto& [typed, written] : forms) {
     EXPECT_TRUE(is_topic(run.timeline(), typed)) << typed;
-    const auto topic = parse_topic(run.timeline(), typed);
+    const auto topic = parse_topic(run.indexed(), typed);
     ASSERT_TRUE(topic) << typed << ": " << topic.error().detail;
     EXPECT_EQ(to_text(*topic, run.world()), written);
-    EXPECT_EQ(parse_topic(run.timeline(), written).value(), *topic) << written;
+    EXPECT_EQ(parse_topic(run.indexed(), written).value(), *topic) << written;
   }
   for (const char* action :
        {"n1 apply", "deliver n1->n2 append#3", "crash n2", "nonsense", "watch stopped",

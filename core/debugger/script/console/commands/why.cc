@@ -21,7 +21,6 @@
 #include "trace/result/client_harm.h"
 #include "why/answer_json.h"
 #include "why/answer_parts.h"
-#include "why/fact_identity.h"
 #include "why/question/world_facts.h"
 
 namespace orrery::script {
@@ -144,11 +143,10 @@ std::string understood_line(const explain::Readings& readings) {
 }
 
 // Adds the keys about the readings to an answer's object.
-std::string with_readings(const Interpreter& on, explain::WhyAnswer answer,
+std::string with_readings(const Interpreter& on, const explain::WhyAnswer& answer,
                           const explain::Readings& readings) {
-  if (!answer.links.empty())
-    explain::identify_facts(on.timeline(), on.scenario_replays().get(), answer);
-  explain::AnswerJson out = explain::json_of(answer);
+  const auto scenario = answer.links.empty() ? nullptr : on.scenario_replays();
+  explain::AnswerJson out = explain::json_of(answer, on.timeline(), scenario.get());
   auto others = explain::AnswerJson::array();
   for (std::size_t i = readings.is_sure() ? 1 : 0; i < readings.all.size(); ++i)
     others.push_back({{"question", readings.all[i].text}, {"command", readings.all[i].command}});

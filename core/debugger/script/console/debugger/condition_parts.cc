@@ -111,14 +111,14 @@ Topics behind_leadership(const ReadTerm& term, const sim::World& world) {
   return {explain::ElectionTopic{}};
 }
 
-Topics parsed_topics(const sim::Timeline& timeline, const std::string& form) {
-  const auto topic = explain::parse_topic(timeline, form);
+Topics parsed_topics(const explain::IndexedRun& run, const std::string& form) {
+  const auto topic = explain::parse_topic(run, form);
   return topic ? Topics{*topic} : Topics{};
 }
 
 // The first entry that the member lacks, or else a request that has not added one.
-Topics behind_progress(const ReadTerm& term, const sim::Timeline& timeline, std::uint32_t member) {
-  const sim::World& world = timeline.world();
+Topics behind_progress(const ReadTerm& term, const explain::IndexedRun& run, std::uint32_t member) {
+  const sim::World& world = run.timeline.world();
   if (term.name == "match" || term.name == "next") member = member_number(world, term.argument(1));
   const server::VolatileState* memory = sim::find_running(world, member);
   if (memory == nullptr) return {explain::MemberStateTopic{member}};
@@ -132,8 +132,8 @@ Topics behind_progress(const ReadTerm& term, const sim::Timeline& timeline, std:
   return out;
 }
 
-Topics behind_member_term(const ReadTerm& term, const sim::Timeline& timeline) {
-  const sim::World& world = timeline.world();
+Topics behind_member_term(const ReadTerm& term, const explain::IndexedRun& run) {
+  const sim::World& world = run.timeline.world();
   const std::string& name = term.name;
   const std::uint32_t member = member_number(world, term.argument(0));
   if (member == 0) return term.argument(0).empty() ? Topics{explain::ElectionTopic{}} : Topics{};
@@ -143,14 +143,13 @@ Topics behind_member_term(const ReadTerm& term, const sim::Timeline& timeline) {
   if (is_term_among(name, "alarms db_size db_size_in_use")) return {explain::FileSizeTopic{member}};
   if (name == "compacted") return {explain::CompactionTopic{member}};
   if (name == "first") return {explain::SnapshotTopic{member}};
-  if (name == "ttl") return parsed_topics(timeline, "lease " + quoted(term.argument(1)));
+  if (name == "ttl") return parsed_topics(run, "lease " + quoted(term.argument(1)));
   const auto* id = get_if<std::string>(&term.other_side.held);
-  if (name == "leases")
-    return parsed_topics(timeline, id == nullptr ? "lease" : "lease " + quoted(*id));
+  if (name == "leases") return parsed_topics(run, id == nullptr ? "lease" : "lease " + quoted(*id));
   if (is_term_among(name,
                     "last durable commit applied consistent consistent_index match next rev "
                     "revision keys auth_revision"))
-    return behind_progress(term, timeline, member);
+    return behind_progress(term, run, member);
   return {};
 }
 
@@ -174,21 +173,21 @@ Topics behind_client_term(const ReadTerm& term, const sim::World& world) {
   return {last};
 }
 
-Topics behind_term(const ReadTerm& term, const sim::Timeline& timeline) {
-  if (term.name == "leader") return behind_leadership(term, timeline.world());
+Topics behind_term(const ReadTerm& term, const explain::IndexedRun& run) {
+  if (term.name == "leader") return behind_leadership(term, run.timeline.world());
   const Kind subject =
       term.arguments.empty() ? Kind::None : find_term(term.name)->parameters.front();
-  if (subject == Kind::Client) return behind_client_term(term, timeline.world());
+  if (subject == Kind::Client) return behind_client_term(term, run.timeline.world());
   if (subject == Kind::Member ||
-      (subject == Kind::Watch && member_number(timeline.world(), term.argument(0)) != 0))
-    return behind_member_term(term, timeline);
+      (subject == Kind::Watch && member_number(run.timeline.world(), term.argument(0)) != 0))
+    return behind_member_term(term, run);
   if (subject != Kind::Watch) return {};
   // A lock's watch is a detail of its contender.
-  Topics named = parsed_topics(timeline, quoted(term.argument(0)));
+  Topics named = parsed_topics(run, quoted(term.argument(0)));
   if (!named.empty() && holds_alternative<explain::LockTopic>(named.front())) return named;
   const bool lacks_event =
       term.is_too_low && is_term_among(term.name, "events revision revisions values");
-  return parsed_topics(timeline, (lacks_event ? "no event " : "watch ") + quoted(term.argument(0)));
+  return parsed_topics(run, (lacks_event ? "no event " : "watch ") + quoted(term.argument(0)));
 }
 
 // -- the parts
@@ -204,8 +203,7 @@ std::optional<std::int64_t> magnitude_of(const Result<Value>& value) {
 
 class PartFinder {
  public:
-  PartFinder(const WorldTerms& terms, const sim::Timeline& timeline)
-      : terms_(terms), timeline_(timeline) {}
+  PartFinder(const WorldTerms& terms, const explain::IndexedRun& run) : terms_(terms), run_(run) {}
 
   void add_parts_of(const Expression& condition) {
     const auto& root = condition.nodes.back().what;
@@ -300,14 +298,14 @@ class PartFinder {
       std::string value = term_text(term);
       if (values.size() == kMaxTermsNamed || std::ranges::count(values, value) > 0) continue;
       values.push_back(std::move(value));
-      for (WhyTopic& topic : behind_term(term, timeline_)) part.behind.push_back(std::move(topic));
+      for (WhyTopic& topic : behind_term(term, run_)) part.behind.push_back(std::move(topic));
     }
     if (!values.empty()) part.values = narration::format_list(values);
     parts_.push_back(std::move(part));
   }
 
   const WorldTerms& terms_;
-  const sim::Timeline& timeline_;
+  explain::IndexedRun run_;
   std::vector<explain::ConditionPart> parts_;
 };
 
@@ -315,8 +313,8 @@ class PartFinder {
 
 std::vector<explain::ConditionPart> deciding_parts(const Expression& condition,
                                                    const WorldTerms& terms,
-                                                   const sim::Timeline& timeline) {
-  PartFinder finder(terms, timeline);
+                                                   const explain::IndexedRun& run) {
+  PartFinder finder(terms, run);
   finder.add_parts_of(condition);
   return finder.take();
 }

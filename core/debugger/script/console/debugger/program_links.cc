@@ -71,13 +71,15 @@ void add_program_lines(const Interpreter& run, explain::WhyAnswer& answer) {
     const auto* reply = get_if<sim::Reply>(&action);
     if (reply == nullptr) continue;
     const EventTrace& trace = run.tracer().last_event(timeline.world_at(link.step), reply->member);
-    const ProgramPlace place = line_about(trace, link.label);
+    const ProgramPlace place = line_about(trace, link.fact.id.subject);
     link.file = place.file;
     link.line = place.line;
     if (const auto remark = trace.remarks.find(place); remark != trace.remarks.end())
       link.values = remark->second;
-    if (link.label == "hang" && !place.file.empty())
-      link.step = last_step_through(run.tracer(), timeline, link.step, reply->member, place);
+    if (link.fact.id.kind != "own-hang" || place.file.empty()) continue;
+    link.step = last_step_through(run.tracer(), timeline, link.step, reply->member, place);
+    link.fact.step = link.fact.last_step = link.step;
+    link.fact.time = link.time = timeline.world_at(link.step).now();
   }
   std::ranges::stable_sort(answer.links, {}, &explain::WhyLink::step);
 }

@@ -14,7 +14,7 @@ struct EventTrace;
 
 // Does nothing if the members run etcd. A link keeps no line if its step ran none, or the program cannot be traced.
 void add_program_lines(const Interpreter& run, explain::WhyAnswer& answer);
-// The program's own name for what a link's label names: "voted_for" for "vote". Empty if it has no such variable.
+// The program's own name for the subject of a handler's fact: "voted_for" for "vote". Empty if it has no such variable.
 std::string variable_about(const EventTrace& trace, std::string_view subject);
 
 }  // namespace orrery::script

@@ -81,7 +81,7 @@ Result<explain::WhyTopic> condition_topic(const Interpreter& run, const Expressi
   explain::WhyCondition condition{.text = to_text(expression),
                                   .is_true = is_true,
                                   .is_as_expected = is_true == is_denied,
-                                  .parts = deciding_parts(expression, terms, run.timeline()),
+                                  .parts = deciding_parts(expression, terms, indexed_run(run)),
                                   .value_in = {}};
   const auto reads = [&](std::string_view term) { return has_term(expression, term); };
   if (!reads("violations") && !reads("steps") && !reads("var") && !reads("var_number") &&
@@ -138,9 +138,13 @@ Result<explain::Readings> exact_reading(const Result<explain::WhyTopic>& topic,
 
 }  // namespace
 
+explain::IndexedRun indexed_run(const Interpreter& run) {
+  return {run.timeline(), *run.events()};
+}
+
 explain::OfferedQuestions questions_of(const Interpreter& run,
                                        const ProgressCallback& progress_callback) {
-  explain::OfferedQuestions out = explain::offered_questions(run.timeline(), progress_callback);
+  explain::OfferedQuestions out = explain::offered_questions(indexed_run(run), progress_callback);
   offer_removed_voters(out, run);
   if (has_any_violation(run, progress_callback)) {
     out.push_back({.topic = explain::ViolationTopic{},
@@ -157,11 +161,11 @@ Result<explain::Readings> read_question(const Interpreter& run, std::string_view
                                         const ProgressCallback& progress_callback) {
   std::string_view words = trimmed(typed);
   take_first_word(words, "why");
-  const sim::Timeline& timeline = run.timeline();
   const std::string_view form =
       words.starts_with("key ") ? words : words.substr(0, words.find_last_not_of('?') + 1);
-  if (explain::is_topic(timeline, form))
-    return exact_reading(explain::parse_topic(timeline, form, progress_callback), run.world());
+  if (explain::is_topic(run.timeline(), form))
+    return exact_reading(explain::parse_topic(indexed_run(run), form, progress_callback),
+                         run.world());
   std::string_view condition = form;
   const bool is_denied = take_first_word(condition, "not");
   const Result<Expression> expression = parse_invariant(condition);

@@ -4,11 +4,14 @@
 #include <string_view>
 
 #include "base/result.h"
+#include "why/question/indexed_run.h"
 #include "why/question/readings.h"
 
 namespace orrery::script {
 
 class Interpreter;
+
+explain::IndexedRun indexed_run(const Interpreter& run);
 
 // The questions of explain::offered_questions(), and those that only the console can state: about a violation or a
 // condition.

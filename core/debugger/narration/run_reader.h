@@ -1,6 +1,6 @@
 // A RunReader derives something from every step of a timeline's current branch: the violations, the timeline's marks,
 // the events or the server logs. This class has the one replay that they all need. It shows each step to a reader only
-// once, and readers that have come equally far share the replay. Nothing is read until somebody asks.
+// once, and readers that have come equally far share the replay. Nothing is read until it is needed.
 //
 // A reader keeps what it knows of the common past when the branch changes, and up to the first changed step when the
 // scenario is edited.

@@ -154,15 +154,16 @@ LayoutCover cover_with_story(const LayoutSpec& layout, const std::vector<std::st
 }
 
 // Between Scenario and the window's edge there is room for two of a link's views. The headline links to its code.
-LayoutCover cover_with_link(const std::vector<std::string>& featured) {
-  LayoutNode views{.kind = LayoutNode::Kind::Column, .share = 1};
+// The answer gets `why_percent` of the width.
+LayoutCover cover_with_link(const std::vector<std::string>& featured, int why_percent) {
+  LayoutNode views{.kind = LayoutNode::Kind::Column, .share = 100 - why_percent};
   for (const std::string& name : featured) {
     if (views.parts.empty() || (views.parts.size() == 1 && name != "source"))
       views.parts.push_back({.panels = {name}});
   }
   const std::string why(kWhyPanel);
   const LayoutNode root{.kind = LayoutNode::Kind::Row,
-                        .parts = {{.share = 1, .panels = {why}}, views}};
+                        .parts = {{.share = why_percent, .panels = {why}}, views}};
   return {.root = root, .answer = why};
 }
 
@@ -220,6 +221,8 @@ LayoutCover no_cover(const LayoutSpec& layout, const LayoutNeeds& needs) {
 LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
                          const LayoutNeeds& needs, const std::vector<std::string>& featured) {
   constexpr int kWidthForAllColumns = 1800;
+  // This leaves room for the answer's picture in a window of 1366 pixels.
+  constexpr int kPercentOfDrawnAnswer = 73;
   LayoutCover out = no_cover(layout, needs);
   const Explainer& why = controller.explainer();
   if (!why.is_open() && featured.empty()) {
@@ -229,10 +232,10 @@ LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
   if (!is_listed(featured, kSideBySidePanel) && has_room_for_large_why(controller, layout)) {
     // A story's rows must stay under the pointer, so its width does not depend on the chosen one.
     const bool has_own_views = !featured.empty() && why.model().shown_story() == nullptr;
-    if (has_own_views) return cover_with_link(featured);
+    if (has_own_views) return cover_with_link(featured, 50);
     if (layout.name != "debugger") return cover_with_story(layout, featured);
     const std::string view = featured.empty() ? view_to_enlarge(controller) : featured.front();
-    return cover_with_link({view.empty() ? "cluster" : view});
+    return cover_with_link({view.empty() ? "cluster" : view}, kPercentOfDrawnAnswer);
   }
   out.has_why_column = why.is_open();
   out.width_with_scenario = std::max(out.width_with_scenario, kWidthForAllColumns);

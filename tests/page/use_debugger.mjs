@@ -75,6 +75,18 @@ async function reloadAndGoBack() {
   await page.until(`!document.getElementById('run').hidden && ${isRestored}`);
 }
 
+// Preparing the address's run replays it, which a move within the run must not cost.
+async function moveWithoutCopying() {
+  const untilAddressed = async () => page.until(`location.hash.includes('step=${await step()}&') && location.hash.includes('run=')`);
+  await page.click('#back');
+  await untilAddressed();
+  await page.ask(`{ window.copies = 0; const { ask } = Core.prototype;
+    Core.prototype.ask = function (name, ...more) { copies += name === 'share'; return ask.call(this, name, ...more); }; }`);
+  await page.click('#back');
+  await untilAddressed();
+  assert.equal(await page.ask('copies'), 0);
+}
+
 async function keepAddressWhileLeaving() {
   await page.settle();
   await page.ask(`window.updateSoon = Router.prototype.updateSoon;
@@ -138,7 +150,8 @@ async function markALongRun() {
   await page.type('step 40000');
   await page.until('titles.length > 0 && at("invariants").title === ""');
   const counts = new Set(await page.ask('titles.filter((one) => one.endsWith(" steps left"))'));
-  assert.ok(counts.size > 100, `the progress showed ${counts.size} counts`);
+  // Scenario reads the same steps, a few thousand between two counts.
+  assert.ok(counts.size > 5, `the progress showed ${counts.size} counts`);
   const end = await step();
   await page.click('#back');
   assert.ok(await step() < end);
@@ -160,6 +173,7 @@ try {
   await armACrash();
   await reloadAndGoBack();
   await keepAddressWhileLeaving();
+  await moveWithoutCopying();
   await markALongRun();
   await usePhone();
   await openOldLinks();

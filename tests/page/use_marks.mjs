@@ -72,7 +72,7 @@ async function editAndReload() {
   await untilSlide('The same moment');
   const before = await slide();
   assert.doesNotMatch(before, /was added/);
-  await page.until('history.state?.mark === "m4"');
+  await page.until('history.state?.mark === "m4" && location.hash.includes("view=lecture")');
   await page.reload();
   await page.until(async () => await slide() === before);
   await page.click('#panel-mark-row .things button', 'Try something');
@@ -87,6 +87,29 @@ async function editAndReload() {
   await untilSlide('The same moment');
   await screenshot('phone');
   await page.driver.resize(1366, 768);
+}
+
+// Another tab renames the run and a mark, while this one shows a slide.
+async function changeInAnotherTab() {
+  const untilStored = () => page.until('dispatchEvent(new Event("beforeunload", { cancelable: true }))');
+  await untilStored();
+  const toLecture = await page.driver.markTab();
+  await page.driver.openTab();
+  await page.go(`${address}index.html`);
+  await page.click('#reopen');
+  await page.type('jump m1');
+  await page.click('#file-menu');
+  await page.click('#menu button', 'Rename the run');
+  await page.driver.insert('Lecture 3');
+  await page.press('Enter');
+  await page.type('marks edit m2 --title=Retitled');
+  await untilStored();
+  await toLecture();
+  await page.until('document.title.startsWith("Lecture 3") && at("draft-bar").textContent.includes("newer work")');
+  await page.find('#panel-mark-row .things button', 'Retitled');
+  await untilSlide('The same moment');
+  assert.equal(await page.ask('at("draft-bar").offsetHeight'), 0, 'the audience sees no notice');
+  assert.match(await exported('SVG'), /Lecture-3-svg\.zip$/);
 }
 
 /** @param {string} form */
@@ -121,6 +144,7 @@ try {
   await present();
   const lesson = await exportAll();
   await editAndReload();
+  await changeInAnotherTab();
   await page.go(pathToFileURL(lesson).href);
   await untilSlide(kTitle);
   // A page on disk can make another.

@@ -166,11 +166,23 @@ async function findTwoHolders() {
   await visitAnotherRun('pause');
   await shows('outcomes', /Keep/);
   await click('scenario', 'Why this result of line 3?');
-  await shows('why', /no renewal reached the leader/);
+  await shows('why', /saw no renewal of L1/);
   assert.match(await page.text('#told'), /lock1 and lock2/);
   await visitAnotherRun('pause');
-  await shows('why', /no renewal reached the leader/);
+  await shows('why', /saw no renewal of L1/);
   await screenshot('holders');
+}
+
+async function explainATranscript() {
+  for (const line of ['cluster 3', 'settle']) await page.type(line);
+  await page.click('#line');
+  await paste('$ etcdctl put door open\nError: context deadline exceeded\n');
+  await shows('scenario', /differs from the pasted output/);
+  await page.until(`at('panel-scenario').getBoundingClientRect().bottom <= at('refused').getBoundingClientRect().top`);
+  await page.settle();
+  await click('scenario', 'Search for a fault');
+  await shows('scenario', /It works from/);
+  await page.until(`at('refused').textContent === ''`);
 }
 
 async function editALongScenario() {
@@ -190,6 +202,7 @@ try {
   await saveAndReopen();
   await clickTheTimeline();
   await findTwoHolders();
+  await explainATranscript();
 } catch (error) {
   await screenshot('failure');
   throw error;

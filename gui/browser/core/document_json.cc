@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <string>
+#include <utility>
 
 #include "base/json.h"
 #include "base/text.h"
@@ -97,6 +99,35 @@ Result<void> open_bug(PageSession& session, const std::string& path) {
   return opened;
 }
 
+Result<void> open_or_leave(PageSession& session, const Json& question) {
+  const auto operation = question.at("do").get<std::string>();
+  const auto id = question.value("id", gui::RunId{0});
+  const auto path = question.value("path", std::string());
+  if (operation == "recover") return session.files().recover(path);
+  if (operation == "open") return load_beside(session, path);
+  if (operation == "bug") return open_bug(session, path);
+  if (operation == "shrink") return gui::open_shrunk_run(session);
+  if (operation == "story") {
+    return gui::open_story(path).and_then([&](const gui::Figure& story) {
+      return gui::debug_story(session, story, question.value("name", path));
+    });
+  }
+  if (operation == "explore") {
+    session.files().explore();
+    if (question.value("rewind", false)) session.scrub(gui::before_last_put(session.branch()));
+  } else if (operation == "new") {
+    session.files().begin_again();
+  } else if (operation != "switch" && operation != "close") {
+    return fail(
+        Errc::InvalidArgument,
+        "`do` must be explore, new, open, bug, story, shrink, recover, rename, switch or close");
+  } else if (!(operation == "switch" ? session.switcher().switch_run(id)
+                                     : session.switcher().close_run(id, gui::Unsaved::Discard))) {
+    return fail(Errc::NotFound, text("no open run has the id {}", id));
+  }
+  return {};
+}
+
 constexpr std::array kDocumentFacts{
     FactRow{"save", save_document},          FactRow{"draft", draft_document},
     FactRow{"script", script_document},      FactRow{"branches", branch_list},
@@ -121,29 +152,12 @@ Json open_runs_json(const PageSession& session) {
 }
 
 Result<void> change_runs(PageSession& session, const Json& question) {
-  const auto operation = question.at("do").get<std::string>();
-  const auto id = question.value("id", gui::RunId{0});
-  const auto path = question.value("path", std::string());
-  if (operation == "recover") return session.files().recover(path);
-  if (operation == "open") return load_beside(session, path);
-  if (operation == "bug") return open_bug(session, path);
-  if (operation == "shrink") return gui::open_shrunk_run(session);
-  if (operation == "story") {
-    return gui::open_story(path).and_then([&](const gui::Figure& story) {
-      return gui::debug_story(session, story, question.value("name", path));
-    });
+  if (question.at("do") != "rename") {
+    if (auto changed = open_or_leave(session, question); !changed) return changed;
   }
-  if (operation == "explore") {
-    session.files().explore();
-    if (question.value("rewind", false)) session.scrub(gui::before_last_put(session.branch()));
-  } else if (operation == "new") {
-    session.files().begin_again();
-  } else if (operation != "switch" && operation != "close") {
-    return fail(Errc::InvalidArgument,
-                "`do` must be explore, new, open, bug, story, shrink, recover, switch or close");
-  } else if (!(operation == "switch" ? session.switcher().switch_run(id)
-                                     : session.switcher().close_run(id, gui::Unsaved::Discard))) {
-    return fail(Errc::NotFound, text("no open run has the id {}", id));
+  if (std::string name = question.value("name", ""); !name.empty()) {
+    session.document().origin.name = std::move(name);
+    session.switcher().announce_runs();
   }
   return {};
 }

@@ -23,8 +23,7 @@ class Beside {
   open({ title, name, text, at: moment, view }) {
     const { run } = this.page;
     return this.page.enter(async () => {
-      if (!await this.page.loadText(name, text)) return false;
-      if (title) this.page.documents.rename(String(title));
+      if (!await this.page.loadText(name, text, { name: String(title ?? '') })) return false;
       const isBroken = /^broken\b/.test(moment);
       const step = isBroken ? await this.firstBroken(moment.slice('broken '.length)) : moment;
       return step ? run.execute(`jump ${step}`) : true;

@@ -101,8 +101,7 @@ class BugGallery {
   play({ kind, title, script }) {
     const { page, page: { run } } = this;
     return page.enter(async () => {
-      const isOpen = await run.act('runs', { do: kind === 'question' ? 'open' : 'bug', path: script });
-      if (isOpen) page.documents.rename(title);
+      const isOpen = await run.act('runs', { do: kind === 'question' ? 'open' : 'bug', path: script, name: title });
       // The script's own output would take the room that Why? needs.
       if (isOpen && kind !== 'question') at('hide-said').click();
       return isOpen && (kind !== 'question' || run.execute('jump here'));

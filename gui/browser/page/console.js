@@ -22,7 +22,7 @@ class Console {
   constructor(run, shownScenario) {
     Object.assign(this, { run, shownScenario, offers: [], chosen: null, typed: [], back: 0, completion: null });
     run.addEventListener('stand', () => this.follow(run.stand));
-    run.addEventListener('stand', () => this.complain(run.stand.refused));
+    run.addEventListener('stand', () => this.showRefusal(run.stand));
     run.addEventListener('trouble', ({ detail }) => this.complain(detail));
     run.addEventListener('output', () => this.showSaid(true));
     // The goal and a hint need the whole height of a laptop's screen.
@@ -49,6 +49,14 @@ class Console {
     if (lines.length) this.hasTakenSteps = steps > this.steps;
     Object.assign(this, { runId: id, steps });
     this.print(lines);
+  }
+
+  // The core reports its last refusal until the next command. A panel may have changed the run since, and that outdates it.
+  showRefusal({ refused, request, lines, generation, branch, step, steps }) {
+    const place = `${generation} ${branch} ${step} ${steps}`;
+    const isRepeated = request === 'stand' && refused === this.refusal?.refused && !lines.some(({ kind }) => kind === 'error');
+    if (!isRepeated) this.refusal = { refused, place };
+    this.complain(place === this.refusal.place ? refused : '');
   }
 
   complain(words) {

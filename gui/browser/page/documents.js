@@ -1,9 +1,11 @@
 // Treats each open run as a document with a name and an edited mark: lists, switches, saves and closes them.
 // Every edited run has a draft (drafts.js) until the user saves or discards it. A lab's tasks are in its record instead.
 /// <reference path="./globals.d.ts" />
-/* global at, Drafts, Files, make, openSheet */
+/* global at, Drafts, Files, make, openSheet, sheetForm */
 /* exported Documents */
 'use strict';
+
+const kLongestRunName = 100; // characters
 
 class Documents {
   /**
@@ -14,43 +16,38 @@ class Documents {
     this.page = page;
     this.run = page.run;
     this.drafts = new Drafts(page, keepsDrafts);
-    /** @type {Map<number, {name: string, given: string}>} The runs that the page has named. */
-    this.named = new Map();
     this.run.addEventListener('stand', () => this.follow());
     at('name').onclick = () => this.showList(at('name'));
   }
 
   /** Called for each new core, whose runs are numbered from the start. */
   forget() {
-    this.takeBack({ named: new Map(), states: new Map() });
+    this.takeBack({ states: new Map() });
   }
 
   /** Returns what is known of the runs of a core that is set aside. */
   setAside() {
-    return { named: this.named, states: this.drafts.states };
+    return { states: this.drafts.states };
   }
 
   /** @param {ReturnType<Documents['setAside']>} aside */
-  takeBack({ named, states }) {
-    this.named = named;
+  takeBack({ states }) {
     this.drafts.states = states;
   }
 
-  /**
-   * Names the current run until it is saved. The core knows only the temporary file that it was loaded from.
-   * @param {string} name
-   */
+  /** @param {string} name The current run's, and the title of its exports. */
   rename(name) {
-    const { id, name: given } = /** @type {OpenRun} */ (this.run.stand.runs.find((one) => one.current));
-    this.named.set(id, { name, given });
-    this.follow();
+    return this.run.act('runs', { do: 'rename', name });
+  }
+
+  showRenameForm() {
+    const name = make('input', { value: this.current.name, id: 'run-name', required: true, pattern: '.*\\S.*', maxLength: kLongestRunName });
+    openSheet('Rename the run', sheetForm(() => this.rename(name.value.trim()), make('label', {}, 'Name', name)));
+    name.select();
   }
 
   get open() {
-    return (this.run.stand?.runs ?? []).map((one) => {
-      const named = this.named.get(one.id);
-      return named?.given === one.name ? { ...one, name: named.name } : one;
-    });
+    return this.run.stand?.runs ?? [];
   }
 
   get current() {
@@ -59,10 +56,11 @@ class Documents {
 
   follow() {
     const { id, name, edited } = this.current;
-    const [title, mark] = at('name').querySelectorAll('span, small');
-    const state = `${edited ? 'edited' : ''}${this.open.length > 1 ? ` (${this.open.length} open)` : ''}`;
+    const [title, mark, count] = at('name').querySelectorAll('span, small');
+    const [state, others] = [edited ? 'edited' : '', this.open.length > 1 ? ` (${this.open.length} open)` : ''];
     if (title.textContent !== name) title.textContent = name;
     if (mark.textContent !== state) mark.textContent = state;
+    if (count.textContent !== others) count.textContent = others;
     const tab = `${name}${edited ? ' (edited)' : ''} – Orrery`;
     if (!at('run').hidden && this.page.router && document.title !== tab) document.title = tab;
     // The `save` command writes to the page's memory only.
@@ -103,7 +101,7 @@ class Documents {
     if (!answer) return;
     const open = this.open.map(({ id, name, edited, current }, i) => ({ words: name, then: `${edited ? 'edited; ' : ''}${answer.summaries[i]}`,
       icon: current ? 'check' : '', act: () => this.page.goOn(this.drafts.keyOfRun(id)) }));
-    const kept = this.drafts.closed.map((one) => ({ words: one.value.name, then: `not saved${one.time ? `, from ${new Date(one.time).toLocaleString()}` : ''}`,
+    const kept = this.drafts.closed.map((one) => ({ words: one.value.name, then: Drafts.describe(one),
       icon: 'clock', act: () => this.page.goOn(Drafts.keyOf(one)) }));
     this.page.menu.open('Runs', [...open, ...kept], anchor);
   }

@@ -6,6 +6,7 @@
 'use strict';
 
 const kDraftDelayMillis = 300;
+const kLongestQuotedLine = 60; // characters
 
 /**
  * @typedef {object} DraftState
@@ -53,6 +54,14 @@ class Drafts {
     /** @type {(text: string) => string} */
     const workIn = (text) => text.replace(/^((orrery|release|position|view) .*)?\n/gm, '');
     return workIn(one) === workIn(other);
+  }
+
+  /** @param {Version} version Its marks and its last line tell it from another version of the same run. */
+  static describe({ time, value: { text } }) {
+    const marks = text.match(/^mark /gm)?.length;
+    const last = [...text.matchAll(/^line \S+ (?!mark\b)(.*)/gm)].at(-1)?.[1];
+    return [`not saved${time ? `, from ${new Date(time).toLocaleString()}` : ''}`, marks && `${marks} mark${marks === 1 ? '' : 's'}`,
+      last && `last: ${last.length > kLongestQuotedLine ? `${last.slice(0, kLongestQuotedLine)}…` : last}`].filter(Boolean).join('; ');
   }
 
   /** The newest first. */
@@ -111,9 +120,8 @@ class Drafts {
   async open(version) {
     const { page, page: { documents } } = this;
     const { name, text } = version.value;
-    if (!await page.loadText(`${Documents.stem(name)}.orrery`, text, true)) return false;
+    if (!await page.loadText(`${Documents.stem(name)}.orrery`, text, { isDraft: true, name })) return false;
     this.attach(documents.current.id, new WorkingCopy(this.work, 'draft', version.name, version));
-    documents.rename(name);
     return true;
   }
 
@@ -179,13 +187,25 @@ class Drafts {
       const { base } = copy;
       copy.save({ name: run.name, text });
       if (copy.base !== base) this.page.run.tell('drafted');
-    } else if (Drafts.haveSameWork(text, newer.value.text)) copy.checkOut(newer);
+    } else if (Drafts.haveSameWork(text, newer.value.text)) await this.adopt(run, copy, newer);
     else if (!run.current || at('run').hidden || document.hidden || this.page.run.pending) return;
     else if (!Drafts.isTyping && this.page.scenario.editedRun !== run.id) await this.follow(run, newer);
     else {
       this.tell(this.stateOf(run.id), 'newer', `${run.name} has newer work from another tab or computer.`,
         ['Show it', () => copy.newer && this.follow(run, copy.newer)]);
     }
+  }
+
+  /**
+   * @param {OpenRun} run
+   * @param {WorkingCopy} copy
+   * @param {Version} newer It has the same work as the run, and perhaps a new name.
+   */
+  async adopt({ id, name }, copy, newer) {
+    const { documents } = this.page;
+    const isRenamed = name === copy.base?.value.name && name !== newer.value.name;
+    copy.checkOut(newer);
+    if (isRenamed && documents.current.id === id) await documents.rename(newer.value.name);
   }
 
   /** Opening another version would drop a line that is not entered yet, as it drops what Undo can take back. */
@@ -198,9 +218,12 @@ class Drafts {
    * @param {Version} newer
    */
   async follow({ id, name }, newer) {
-    const { documents } = this.page;
+    const { documents, marks, run } = this.page;
+    const slide = marks.isPresenting && run.stand.marks.name;
     if (!await this.open(newer)) return;
     if (documents.current.id !== id) await documents.change({ do: 'close', id });
+    // The other tab's cursor must not turn the slides.
+    if (slide) await marks.apply(`marks go ${slide}`);
     this.notice.say(`${name} now shows your newer work from another tab or computer.`, ['Close', () => this.notice.say('')]);
   }
 

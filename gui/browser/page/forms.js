@@ -49,7 +49,9 @@ class FormDialog {
       this.run.core.ask('scenario_action', { action: 'scenario form' });
       await this.run.act('stand');
     }
-    await this.present(await this.ask({ recall: true }));
+    const form = await this.ask({ recall: true });
+    const startsBranch = id !== 'cluster' && this.run.stand.step < this.run.stand.steps;
+    await this.present(form && startsBranch ? { ...form, summary: `${form.summary} You are at an earlier step, so this starts a branch.` } : form);
   }
 
   /**

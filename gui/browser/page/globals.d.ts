@@ -117,7 +117,9 @@ interface CoreApi {
 interface RunApi extends EventTarget {
   core: CoreApi;
   stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; step: number; moment: string; offers: { words: string; command: string }[] };
-    generation: number; branch: string; checking: boolean; why: WhyState; marks: MarksState; scenario: ScenarioState; armed: ArmedCrash[]; runs: OpenRun[]; saved?: string[]; source_action?: string };
+    generation: number; branch: string; checking: boolean; why: WhyState; marks: MarksState; scenario: ScenarioState; armed: ArmedCrash[]; runs: OpenRun[]; saved?: string[]; source_action?: string;
+    requestedAt?: number };
+  defersButtons: boolean;
   chosen: Ref | null;
   member: number;
   pinned: number;
@@ -194,7 +196,7 @@ interface PageApi {
   enter(begin: () => Promise<boolean>, layout?: string): Promise<boolean>;
   open(): void;
   load(file: File): Promise<unknown>;
-  loadText(path: string, text: string, isDraft?: boolean): Promise<boolean>;
+  loadText(path: string, text: string, options?: { isDraft?: boolean; name?: string }): Promise<boolean>;
 }
 
 declare function arrangeChildren(parent: HTMLElement, children: HTMLElement[]): void;
@@ -206,7 +208,7 @@ declare const Files: { save(name: string, text: BlobPart): void; read(file: File
 declare const fflate: { zipSync(files: Record<string, Uint8Array>, options: { mtime: Date }): Uint8Array<ArrayBuffer>;
   unzipSync(zip: Uint8Array, options: { filter(file: { name: string, size: number, originalSize: number }): boolean }): Record<string, Uint8Array<ArrayBuffer>> };
 declare const Console: { offerFocus(element: HTMLElement): void; typingEnded(): Promise<void> };
-declare const Words: { page(markdown: string): HTMLElement[] };
+declare const Words: { page(markdown: string): HTMLElement[]; withCode(text: string): (HTMLElement | string)[] };
 declare const Core: { ofPage(): CoreApi };
 declare const Icons: { make(name: string): SVGElement | null };
 declare const Kept: { get(name: string, otherwise?: unknown): any; set(name: string, value: unknown): boolean };
@@ -214,4 +216,5 @@ declare function showHelp(page: PageApi): void;
 declare function at(id: string): HTMLElement;
 declare function make<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag, properties?: object, ...children: (Node | string | null)[]): HTMLElementTagNameMap[Tag];
+declare function sheetForm(apply: () => unknown, ...rows: (Node | string)[]): HTMLFormElement;
 declare function openSheet(title: string, ...children: (Node | string)[]): void;

@@ -1,7 +1,7 @@
 // Marks and the lecture. The core keeps their state and draws the slide (gui/session/presenter.h). This class passes actions
 // on, asks for titles and notes, and brings a mark's view back.
 /// <reference path="./globals.d.ts" />
-/* global at, make, MarkExports, openSheet, PicturePanel */
+/* global at, make, MarkExports, openSheet, PicturePanel, sheetForm */
 /* exported Marks */
 'use strict';
 
@@ -110,14 +110,9 @@ class Marks {
     if (!mark) return;
     const title = make('input', { value: mark.title, id: 'mark-title' });
     const note = make('textarea', { value: mark.note, id: 'mark-note', rows: 6 });
-    const form = make('form', { className: 'mark-form' }, make('label', {}, 'Title', title), make('label', {}, 'Note', note),
-      mark.warning ? make('p', {}, `${mark.warning} OK removes this notice.`) : '', make('button', { type: 'submit' }, 'OK'));
-    form.onsubmit = (event) => {
-      event.preventDefault();
-      /** @type {HTMLDialogElement} */ (at('sheet')).close();
-      return this.apply('marks rewrite', { name, title: title.value, note: note.value });
-    };
-    openSheet(`Mark ${name}`, form);
+    const rewrite = () => this.apply('marks rewrite', { name, title: title.value, note: note.value });
+    openSheet(`Mark ${name}`, sheetForm(rewrite, make('label', {}, 'Title', title), make('label', {}, 'Note', note),
+      mark.warning ? make('p', {}, `${mark.warning} OK removes this notice.`) : ''));
     title.select();
   }
 }

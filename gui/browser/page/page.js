@@ -38,15 +38,20 @@ class Page {
     this.toolbar = new Toolbar(this, look);
     this.start = new Start(this);
     this.look = new Look(() => this.repaint(look), () => run.tell('fit'));
+    run.addEventListener('fit', () => this.painter && this.layoutPercent !== this.paintedPercent && this.repaint(look));
     run.addEventListener('layout', () => this.repaint(look));
     this.look.apply();
     this.listen();
     this.listenToKeys();
   }
 
-  // A layout may have larger text in its panels and its headline.
+  // A layout may have larger text in its panels and its headline. That is for a projector, and a phone has no room for it.
+  get layoutPercent() {
+    return document.documentElement.classList.contains('narrow') ? 100 : this.host.layout?.text_percent ?? 100;
+  }
+
   repaint(look) {
-    const percent = this.host.layout?.text_percent ?? 100;
+    const percent = this.paintedPercent = this.layoutPercent;
     at('run').style.setProperty('--layout-text', percent / 100);
     this.usualPainter = this.look.painter(look);
     this.painter = this.look.painter(look, percent);
@@ -209,9 +214,9 @@ class Page {
     return this.enter(() => this.run.act('stand'));
   }
 
-  async loadText(path, text, isDraft = false) {
+  async loadText(path, text, { isDraft = false, name = '' } = {}) {
     await this.run.core.ask('keep', { files: { [path]: text } });
-    return this.run.act('runs', { do: isDraft ? 'recover' : 'open', path });
+    return this.run.act('runs', { do: isDraft ? 'recover' : 'open', path, name });
   }
 
   static async begin(core) {

@@ -6,11 +6,16 @@
 
 // A tab that is hidden meanwhile has no next frame.
 const kLongestFrameMillis = 100;
+// A move that is requested this soon after the last one was drawn comes from a held key or a queue, and gets no transition.
+const kHurriedMillis = 80;
 
 /** @returns {Promise<void>} */
 const afterNextFrame = () => new Promise((resolve) => {
-  requestAnimationFrame(() => setTimeout(resolve));
-  setTimeout(resolve, kLongestFrameMillis);
+  const timer = setTimeout(resolve, kLongestFrameMillis);
+  requestAnimationFrame(() => {
+    clearTimeout(timer);
+    setTimeout(resolve);
+  });
 });
 
 class PicturePanel extends Panel {
@@ -30,6 +35,7 @@ class PicturePanel extends Panel {
     this.drawn = [];
     /** @type {object | null} Identifies the transition that is under way. */
     this.motion = null;
+    this.movedAt = -Infinity;
     this.body.classList.add('board');
     this.board = new Board(this.body, (item, button, event) => this.press(item, button, event.detail > 1));
     this.board.onMenu = (item, button) => this.showMenu(item, button, false);
@@ -78,13 +84,15 @@ class PicturePanel extends Panel {
     Object.assign(this, { drawnStand: now, drawn });
     if (isUnchanged && !picture.moves && !this.motion) return;
     const isMove = viewAction.startsWith('move ');
-    const mayMove = Boolean(picture.moves) && !document.hidden && (!viewAction || isMove) && was?.generation === now.generation;
     const isStep = was?.step !== now.step || was.branch !== now.branch;
+    const isHurried = isStep && (now.requestedAt ?? Infinity) - this.movedAt < kHurriedMillis;
+    if (isStep) this.movedAt = performance.now();
+    const mayMove = Boolean(picture.moves) && !document.hidden && !isHurried && (!viewAction || isMove) && was?.generation === now.generation;
     const begins = mayMove && (isStep || isMove);
     if (!mayMove) this.motion = null;
     Object.assign(this, { picture, isEmpty: Boolean(picture.empty) });
     this.board.showPicture(painter, picture, width, !begins && !this.motion);
-    this.showButtons(isStep && !document.hidden);
+    this.showButtons(isStep && run.defersButtons);
     this.controls.show(picture);
     this.setSubtitle(picture.subtitle);
     if (begins) this.animate();
@@ -92,7 +100,7 @@ class PicturePanel extends Panel {
     if (viewAction && previews !== this && previews?.isVisible) await previews.draw();
   }
 
-  /** @param {boolean} afterFrame The buttons are invisible, and laying them out takes as long as painting the picture. */
+  /** @param {boolean} afterFrame */
   async showButtons(afterFrame) {
     if (afterFrame) await this.run.wait(afterNextFrame());
     if (this.picture) this.board.showThings(this.picture.items, this.run.chosen);

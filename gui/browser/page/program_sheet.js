@@ -1,6 +1,6 @@
 // The sheet in which a student writes a Raft program, grades it, opens its failures in the debugger and downloads it.
 /// <reference path="./globals.d.ts" />
-/* global at, Editor, Files, Kept, kLanguages, kRaftLabs, make, ProgramStore, Submission, TaskText */
+/* global at, Editor, Files, Kept, kLanguages, kRaftLabs, make, ProgramStore, Submission, TaskText, Words */
 /* exported ProgramSheet */
 'use strict';
 
@@ -227,7 +227,7 @@ class ProgramSheet {
    */
   showGrade(lab, { points, of, lost }, program) {
     const counted = (/** @type {number} */ count, /** @type {string} */ noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
-    const rows = lost.map((one) => make('li', {}, make('b', {}, `${one.rule}${one.points ? ` (${counted(one.points, 'point')})` : ''}.`), make('p', {}, one.why),
+    const rows = lost.map((one) => make('li', {}, make('b', {}, `${one.rule}${one.points ? ` (${counted(one.points, 'point')})` : ''}.`), make('p', {}, ...Words.withCode(one.why)),
       one.run && sheetButton('Open the failure in the debugger', () => this.openFailure(lab, one, program), 'link')));
     this.result.replaceChildren(make('h3', { className: lost.length ? '' : 'good' }, `Lab ${lab}: ${points} of ${of} points`), make('ol', {}, ...rows));
   }

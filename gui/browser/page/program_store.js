@@ -72,16 +72,27 @@ class ProgramStore {
     return base ? Versions.idOf(base) : this.language;
   }
 
+  /** @param {Record<string, string>} files Equal code has the same FNV-1a hash, whichever edits led to it. */
+  static fingerprint(files) {
+    const bytes = new TextEncoder().encode(JSON.stringify(Object.keys(files).sort().map((name) => [name, files[name]])));
+    return bytes.reduce((hash, byte) => BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n), 0xcbf29ce484222325n).toString(36);
+  }
+
   /**
    * The points of the lab's last grading, and whether they are those of the program as it is now.
    * @param {number} lab
    */
   async points(lab) {
     await this.load();
-    const { points = 0, of = 0, version } = this.work.noted(`points ${lab}`) ?? {};
+    const { points = 0, of = 0, version, code, language } = this.work.noted(`points ${lab}`) ?? {};
     if (!of) return { points, of, note: 'You have not graded your program for this lab yet.' };
     if (!version) return { points, of, note: 'These are the points of your last grading, in an earlier release. Grade your program to see what it earns now.' };
-    if (version === this.versionId) return { points, of, note: 'These are the points of your program as it is now.' };
+    // Starter code that the student has only looked at is not what they hand in.
+    const files = this.versions.copy?.value ?? this.work.allOf('program')[0]?.value ?? this.files;
+    if (version === this.versionId || code === ProgramStore.fingerprint(files)) return { points, of, note: 'These are the points of your program as it is now.' };
+    if (language && language !== this.language && this.versions.copy?.base) {
+      return { points: 0, of: 0, note: `Your ${kLanguages[language]} program earned ${points} of ${of} points, but the editor now has your ${kLanguages[this.language]} program.` };
+    }
     return { points: 0, of: 0, note: `Your program has changed since it earned ${points} of ${of} points. Grade it to see what it earns now.` };
   }
 
@@ -109,7 +120,7 @@ class ProgramStore {
    * @returns {Promise<ProgramGrade>}
    */
   async grade(lab, onProgress) {
-    const { command, versionId, versions: { history } } = this;
+    const { command, language, versionId, versions: { history } } = this;
     const program = await this.program(lab === kRaftLabs.first ? kHashSeeds : 1);
     await ProgramStore.checkSyntax(program.files);
     const grader = this.grader ??= Object.assign(Core.ofPage(), { onHang: (/** @type {string} */ why) => this.stop(why) });
@@ -117,7 +128,7 @@ class ProgramStore {
     try {
       const [, grade] = await Promise.all([grader.install(program), grader.ask('grade_program', { lab, command })]);
       if (grade.refused) throw new Error(grade.refused.replace(/ The run is back.*/, ''));
-      this.work.note(`points ${lab}`, { points: grade.points, of: grade.of, version: versionId });
+      this.work.note(`points ${lab}`, { points: grade.points, of: grade.of, version: versionId, code: ProgramStore.fingerprint(program.files), language });
       history?.keepIfBest(program.files, lab, grade);
       return grade;
     } catch (error) {

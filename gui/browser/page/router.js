@@ -8,6 +8,11 @@
 const kAddressDelayMillis = 300;
 // The address holds a copy of the run, and each new copy replays it.
 const kLongestAddressedRun = 20_000; // steps
+// Input waits while a copy is made, so a copy waits for a pause this many times as long as the last one took.
+const kPausePerCopy = 10;
+const kLongestPauseMillis = 3000;
+// The lines of a saved run that only say where the cursor is and how it got there.
+const kCursorLines = /^((orrery|position|view (exact|since|waiting)) .*)?\n/gm;
 const kLongestLinkedQuery = 80; // characters
 
 class Router {
@@ -22,6 +27,9 @@ class Router {
     this.origins = new Map();
     /** @type {Promise<void>} */
     this.restored = Promise.resolve();
+    /** The last copy, what it was made of, and how long that took. */
+    this.copy = { source: '', text: '', millis: 0 };
+    this.isCopyDue = false;
   }
 
   /** Without this, the router only opens what the address says. */
@@ -29,6 +37,8 @@ class Router {
     for (const name of ['stand', 'layout', 'drafted']) this.page.run.addEventListener(name, () => this.updateSoon());
     addEventListener('popstate', () => this.restore());
     addEventListener('beforeunload', () => this.cancelUpdate());
+    // The user may have gone to the address bar.
+    addEventListener('blur', () => this.isCopyDue && this.update());
     return this;
   }
 
@@ -40,6 +50,7 @@ class Router {
   /** Chromium drops an entry's state if the entry is replaced during a reload, and the old address then opens as a link. */
   cancelUpdate() {
     clearTimeout(this.timer);
+    this.isCopyDue = false;
     if (!this.isRestoring) this.entry += 1;
   }
 
@@ -61,11 +72,40 @@ class Router {
 
   updateSoon() {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => (this.page.run.pending ? this.updateSoon() : this.update()), kAddressDelayMillis);
+    this.timer = setTimeout(() => (this.page.run.pending ? this.updateSoon() : this.update(true)), kAddressDelayMillis);
   }
 
-  async update() {
+  /**
+   * Others may get the address, so its run is prepared for them. Empty if that fails, or is left for later.
+   * @param {string} draft
+   * @param {boolean} mayWait
+   */
+  async copyOf(draft, mayWait) {
+    const { run, documents } = this.page;
+    /** @type {(text: string) => string} */
+    const sourceIn = (text) => `${run.stand.branch}\n${text.replace(kCursorLines, '')}`;
+    if (sourceIn(draft) === this.copy.source) return this.copy.text;
+    if (run.stand.step > kLongestAddressedRun) return '';
+    const pause = Math.min(kPausePerCopy * this.copy.millis, kLongestPauseMillis);
+    if (mayWait && pause > kAddressDelayMillis) {
+      this.isCopyDue = true;
+      clearTimeout(this.timer);
+      this.timer = setTimeout(() => (run.pending ? this.updateSoon() : this.update()), pause);
+      return '';
+    }
+    const began = performance.now();
+    // No input comes between these two requests, so both describe the same run.
+    /** @type {[string | null, {text: string} | null]} */
+    const [original, shared] = await Promise.all([documents.textOf(documents.current.id), run.core.ask('share').catch(() => null)]);
+    if (original === null) return '';
+    if (shared?.text) this.copy = { source: sourceIn(original), text: shared.text, millis: performance.now() - began };
+    return shared?.text ?? '';
+  }
+
+  /** @param {boolean} [mayWait] Whether the address may name the run's draft alone for a while. */
+  async update(mayWait = false) {
     clearTimeout(this.timer);
+    this.isCopyDue = false;
     if (this.isRestoring || at('run').hidden || this.page.visit.isActive) return;
     const { entry, page: { run, guide, host, documents } } = this;
     const { id, name } = documents.current;
@@ -73,10 +113,7 @@ class Router {
     const state = guide.lab ? { lab: guide.name, part: guide.lab.part + 1, view } : { step: run.stand.step, view, run: await documents.textOf(id) };
     // A fault that is only previewed stays out of the address.
     if (state.run === null) return;
-    // Others may get the address, so its run is prepared for them.
-    /** @type {{text: string} | null} */
-    const shared = state.run && run.stand.step <= kLongestAddressedRun ? await run.core.ask('share').catch(() => null) : null;
-    const fragment = await Address.encode({ ...state, run: state.run && (shared?.text ?? '') });
+    const fragment = await Address.encode({ ...state, run: state.run && await this.copyOf(state.run, mayWait) });
     // The key lets Back and reload return to the run itself, and not to a copy from the link. Its draft has the step, at which several
     // slides may stand.
     const kept = { key: documents.drafts.keyOfRun(id), name, origin: this.origins.get(id), mark: run.stand.marks.name };
@@ -138,8 +175,8 @@ class Router {
       // An address of an earlier release has no key.
       if (await documents.reopen(history.state?.key ?? (linked ? '' : documents.drafts.newestKey))) return true;
       if (!linked) throw new Error('That run was too large for a link, and this browser does not have it. Ask the sender for the run as a file.');
-      if (!await page.loadText('link.orrery', linked)) throw new Error(run.stand.refused);
-      documents.rename(history.state?.name ?? origin?.title ?? 'Shared run');
+      const name = history.state?.name ?? origin?.title ?? 'Shared run';
+      if (!await page.loadText('link.orrery', linked, { name })) throw new Error(run.stand.refused);
       if (step !== undefined && step !== run.stand.step && step <= run.stand.steps) await run.execute(`jump ${step}`);
       for (const line of setup) await run.execute(line);
       return true;

@@ -17,12 +17,13 @@ class Run extends EventTarget {
   // One of the core's acts. Resolves when the answer is there; false = it was refused.
   async act(name, more = {}) {
     const { core, chosen } = this;
+    const requestedAt = performance.now();
     const answers = await this.wait(Promise.all([core.ask(name, more, InputQueue.label(name, more)),
       chosen && core.ask('outdated', { ref: chosen })]));
     const [stand, selection] = answers ?? [];
     if (!stand) return false;
     if (selection?.outdated && chosen === this.chosen && (stand.step !== this.stand.step || stand.branch !== this.stand.branch)) this.chosen = null;
-    return this.hear(stand);
+    return this.hear({ ...stand, request: name, requestedAt });
   }
 
   execute(line) {
@@ -46,6 +47,12 @@ class Run extends EventTarget {
     this.stand = stand;
     this.tell('stand');
     return !stand.refused;
+  }
+
+  // Laying out a picture's invisible buttons takes as long as painting it. After a step they wait for the next frame, so that the
+  // picture comes first. A command takes longer than a frame anyway, and is spared the second one.
+  get defersButtons() {
+    return !this.stand.output && !document.hidden;
   }
 
   choose(ref, pins = true) {

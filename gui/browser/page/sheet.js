@@ -9,3 +9,13 @@ function openSheet(title, ...inner) {
   if (!at('sheet').open) at('sheet').showModal();
   at('sheet').scrollTop = 0;
 }
+
+// A sheet's form. OK closes the sheet and calls `apply`.
+function sheetForm(apply, ...rows) {
+  const onsubmit = (event) => {
+    event.preventDefault();
+    at('sheet').close();
+    return apply();
+  };
+  return make('form', { className: 'sheet-form', onsubmit }, ...rows, make('button', { type: 'submit' }, 'OK'));
+}

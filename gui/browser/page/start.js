@@ -93,7 +93,7 @@ class Start {
   // Continues the figure's run in the debugger.
   debug({ text }) {
     const { page } = this;
-    return page.enter(async () => await page.loadText('start.orrery', text) && (page.documents.rename('Start page cluster'), true), 'overview');
+    return page.enter(() => page.loadText('start.orrery', text, { name: 'Start page cluster' }), 'overview');
   }
 
   async askWhy() {

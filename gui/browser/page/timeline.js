@@ -45,9 +45,9 @@ class Timeline {
     if (at('branches').lastChild.textContent !== label) at('branches').lastChild.textContent = label;
     at('where').replaceChildren(make('span', {}, `${step} of ${steps}`), make('small', { 'data-clock': `t = ${clock}` }));
     this.board.showPicture(painter, picture, width, true);
-    const isStep = this.drawn && this.drawn.step !== step && !document.hidden;
+    const isStep = this.drawn && this.drawn.step !== step;
     const drawn = this.drawn = { step };
-    if (isStep) await this.run.wait(afterNextFrame());
+    if (isStep && this.run.defersButtons) await this.run.wait(afterNextFrame());
     if (drawn === this.drawn) this.board.showThings(picture.items, null);
   }
 

@@ -55,10 +55,12 @@ class Toolbar {
   fileRows() {
     const { page, page: { documents, router } } = this;
     const always = [menuRow('forward', 'Explore a cluster', () => page.beginFree()), menuRow('plus', 'Empty cluster', () => page.beginFree(true)),
+      menuRow('people', 'New cluster with options…', async () => (!at('run').hidden || await page.beginFree(true)) && this.openForm('cluster')),
       menuRow('folder', 'Open a run or a script…', () => page.open(), 'Ctrl+O'),
       ...page.program ? [menuRow('logs', 'Your Raft program', () => page.program?.open())] : []];
     if (at('run').hidden) return always;
-    return [menuRow('window', 'Start page', () => page.showStart()), ...always, menuRow('people', 'New cluster…', () => this.openForm('cluster')),
+    return [menuRow('window', 'Start page', () => page.showStart()), ...always,
+      ...documents.current.lab ? [] : [menuRow('', 'Rename the run…', () => documents.showRenameForm())],
       menuRow('disk', 'Save the run', () => documents.save(), 'Ctrl+S'), menuRow('logs', 'Save as script', () => documents.saveScript()),
       { icon: 'copy', words: 'Save a picture', more: this.pictureRows() }, ...router ? [menuRow('arrow', 'Share a link', () => router.showLink())] : [],
       menuRow('cross', 'Close the run', () => documents.close())];

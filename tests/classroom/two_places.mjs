@@ -437,6 +437,10 @@ test("a program's points are shown as its own only until it changes", async () =
   await openEditor();
   await edit('let x = ;\n');
   assert.match(await grade('SyntaxError'), /^Your codenot graded.*has changed since it earned 5 of 5/);
+  await openEditor();
+  await page.ask(`${kEditor}.replaceRange('', { line: 0, ch: 0 }, { line: 1, ch: 0 })`);
+  await page.click('#sheet header button');
+  assert.match(await codePointsShown(), /^Your code5 of 5.*as it is now/);
 });
 
 for (const flag of ['--no-graded', '--graded']) {

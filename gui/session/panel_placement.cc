@@ -221,8 +221,8 @@ LayoutCover no_cover(const LayoutSpec& layout, const LayoutNeeds& needs) {
 LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
                          const LayoutNeeds& needs, const std::vector<std::string>& featured) {
   constexpr int kWidthForAllColumns = 1800;
-  // This leaves room for the answer's picture in a window of 1366 pixels.
-  constexpr int kPercentOfDrawnAnswer = 73;
+  // This leaves room for a story's picture in a window of 1366 pixels.
+  constexpr int kPercentOfAStory = 73;
   LayoutCover out = no_cover(layout, needs);
   const Explainer& why = controller.explainer();
   if (!why.is_open() && featured.empty()) {
@@ -231,11 +231,12 @@ LayoutCover cover_layout(const Controller& controller, const LayoutSpec& layout,
   }
   if (!is_listed(featured, kSideBySidePanel) && has_room_for_large_why(controller, layout)) {
     // A story's rows must stay under the pointer, so its width does not depend on the chosen one.
-    const bool has_own_views = !featured.empty() && why.model().shown_story() == nullptr;
-    if (has_own_views) return cover_with_link(featured, 50);
+    const bool is_story = why.model().shown_story() != nullptr;
+    const int percent = is_story ? kPercentOfAStory : 50;
+    if (!featured.empty() && !is_story) return cover_with_link(featured, percent);
     if (layout.name != "debugger") return cover_with_story(layout, featured);
     const std::string view = featured.empty() ? view_to_enlarge(controller) : featured.front();
-    return cover_with_link({view.empty() ? "cluster" : view}, kPercentOfDrawnAnswer);
+    return cover_with_link({view.empty() ? "cluster" : view}, percent);
   }
   out.has_why_column = why.is_open();
   out.width_with_scenario = std::max(out.width_with_scenario, kWidthForAllColumns);

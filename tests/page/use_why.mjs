@@ -16,6 +16,15 @@ const namesIn = (panel) => page.ask(`[...document.querySelectorAll('#panel-${pan
 /** @type {(panel: string, words: string) => Promise<void>} */
 const click = (panel, words) => page.click(`#panel-${panel} .things button`, words);
 
+/** @param {string} words Beside its picture, an answer takes several pages. */
+async function turnTo(words) {
+  while (!(await namesIn('why')).includes(words)) await click('why', 'Next page');
+}
+
+async function turnToTheStart() {
+  while ((await namesIn('why')).includes('Previous page')) await click('why', 'Previous page');
+}
+
 /** @param {string} name */
 async function screenshot(name) {
   if (screenshots) writeFileSync(join(screenshots, `why-${name}.png`), await page.driver.shot());
@@ -46,6 +55,7 @@ async function followAPartition() {
 
 async function saveAndOpenAgain() {
   const shown = () => Promise.all([page.text('#told'), namesIn('why'), namesIn('compare')]);
+  await turnToTheStart();
   const before = await shown();
   await page.ask('Files.save = (name, text) => { window.saved = new File([text], name); }; 0');
   await page.press('Ctrl+s');
@@ -59,9 +69,12 @@ async function saveAndOpenAgain() {
 async function askWhatIf() {
   for (const line of ['partition n3', 'put /registry/nodes/node-1 v9 --endpoints=n3']) await page.type(line);
   await askWhy();
-  assert.match(await namesIn('why'), /^Without "partition n3": The put succeeds/m);
+  assert.match(await namesIn('why'), /^Fact 1 in the picture: n3 is partitioned/m);
   await screenshot('story');
+  await turnTo('Without "partition n3": The put succeeds');
+  await turnTo('Show the details');
   await click('why', 'Show the details');
+  await turnTo('What if');
   await click('why', 'What if');
   const sides = await namesIn('compare');
   assert.match(sides, /^Without "partition n3".*succeeds/);
@@ -82,9 +95,9 @@ async function askAboutAWatcher() {
   await page.click('#to-requests');
   await click('events', 'watch /registry/nodes/node-1');
   await askWhy(true);
-  while (!(await namesIn('why')).includes('Show the details')) await click('why', 'Next page');
+  await turnTo('Show the details');
   await click('why', 'Show the details');
-  while ((await namesIn('why')).includes('Previous page')) await click('why', 'Previous page');
+  await turnToTheStart();
   assert.match(await namesIn('why'), /^Why .*w\d[^]*Trigger.*partition.*Tested/m);
   await screenshot('watcher');
   await page.press('Escape');
@@ -97,8 +110,9 @@ async function askInWords() {
   await page.driver.insert('hy did we lose the leader');
   await page.until(async () => (await namesIn('why')).includes('Back to the answer'));
   await page.press('Enter');
-  await page.until(async () => (await namesIn('why')).includes('--pre-vote prevents'));
+  await waitForTheTests();
   assert.match(await namesIn('why'), /^Understood as/m);
+  await turnTo('--pre-vote prevents');
   await click('why', '--pre-vote prevents');
   assert.match(await namesIn('compare'), /--pre-vote/);
   await screenshot('remedy');

@@ -28,7 +28,7 @@ std::string member_name(const server::ClusterPlan& plan, NodeId id) {
   return no == 0 ? text("{:x}", id.value()) : "n" + std::to_string(no);
 }
 
-const char* describe_change(raftpb::ConfChangeType type) {
+const char* conf_change_verb(raftpb::ConfChangeType type) {
   switch (type) {
     case raftpb::ConfChangeType::AddNode: return "adds ";
     case raftpb::ConfChangeType::RemoveNode: return "removes ";
@@ -54,7 +54,7 @@ std::string describe_entry_payload(const raftpb::Entry& entry, const server::Clu
   if (entry.type == raftpb::EntryType::ConfChange) {
     const auto change = raftpb::decode<raftpb::ConfChange>(entry.data.view());
     if (change) {
-      return text("conf change {}{}", describe_change(change->type),
+      return text("conf change {}{}", conf_change_verb(change->type),
                   member_name(plan, change->node_id));
     }
   }

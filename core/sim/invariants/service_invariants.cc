@@ -231,6 +231,8 @@ std::vector<LeasePromise> promises_of(const World& world, LeaseId lease) {
   for (const auto& [no, client] : world.clients()) {
     for (const std::uint64_t number : client->lease_calls().promises(lease)) {
       const client::Call& call = *client->calls().find(number);
+      // A disaster recovery may have discarded the grant.
+      if (world.recovery() && call.invoked < world.recovery()->time) continue;
       const auto [id, ttl] = client::promised_lease(call.answer->response);
       out.push_back({text("`{}` of c{}", call.line, no), id, call.invoked, ttl,
                      gained_since(world, call.invoked), *call.returned});

@@ -87,7 +87,8 @@ def make_working_copy(project: Project, folder: Path) -> None:
     identity = ["-c", "user.name=Orrery", "-c", "user.email=orrery@example.org", "-c", "commit.gpgsign=false"]
     (folder / MARKER).write_text(project.name + "\n")
     for command in (["init", "--quiet"], ["add", "--all"], ["commit", "--quiet", "-m", f"Start the project {project.name}"]):
-        subprocess.run(["git", *identity, *command], cwd=folder, check=True)
+        # With so many new files, git may go on packing them in the background after this program has ended.
+        subprocess.run(["git", *identity, "-c", "gc.auto=0", *command], cwd=folder, check=True)
 
 
 def main(name: str, place: str = "") -> None:

@@ -20,6 +20,17 @@ static std::vector<mvccpb::Event> read_history(const Context& context,
   return std::move(*events);
 }
 
+// etcd holds revMu for the whole round, which keeps compactions out. Here one can come after the choice, and the scan
+// would then skip events. Nothing has been sent yet, so the round chooses again, as if it had begun after that.
+static void choose_again_if_compacted(Context& context, watch::SyncRound& round) {
+  constexpr std::uint32_t kFirstModel = 12;
+  const mvcc::Store& store = context.memory.store;
+  if (store.compact_revision() == round.compact_revision) return;
+  if (context.settings().model() < kFirstModel) return;
+  round =
+      context.memory.watches.choose_unsynced(store.current_revision(), store.compact_revision());
+}
+
 static SyncPhase end_round(Context& context, SyncLane& lane) {
   lane.round = {};
   lane.next = context.now() + context.settings().watches.sync_interval.value();
@@ -42,6 +53,7 @@ SyncPhase sync_watchers_loop(Context& context, SyncLane& lane) {
 
     // One scan serves all chosen watchers, from the oldest revision that any of them needs.
     case SyncPhase::Scan: {
+      choose_again_if_compacted(context, lane.round);
       const std::vector<mvccpb::Event> events = read_history(context, lane.round);
       context.note("reads the history: {} event(s) up to revision {}", events.size(),
                    lane.round.current_revision);

@@ -26,7 +26,9 @@ void ScenarioGenerator::take_away(std::uint32_t member) {
   if (has(SwarmFeature::Cuts) && (!has(SwarmFeature::Crashes) || chance(70))) {
     isolate(member);
     // Without ticks, a leader does not notice that it has lost its majority, and a candidate stays in its term.
-    if (has(SwarmFeature::Stalls) && chance(has(FuzzArea::Reads) ? 60 : 20)) {
+    // Such a leader would also go on renewing leases, which rely on its ticks.
+    if (has(SwarmFeature::Stalls) && chance(has(FuzzArea::Reads) ? 60 : 20) &&
+        !has(FuzzArea::Leases)) {
       command(text("hold n{} node", member));
     }
     if (chance(20)) call("put a $value" + at(member) + admin());
@@ -133,7 +135,7 @@ void ScenarioGenerator::strand_leader() {
   Members others = running(old);
   command(text("partition n{} --one-way", old));
   for (const std::uint32_t no : others) command(text("hold n{}->n{}", no, old));
-  command(text("hold n{} node", old));
+  if (!has(FuzzArea::Leases)) command(text("hold n{} node", old));
   if (wait({WaitKind::Elected}, kElectionLimit)) call("put a $value" + at(leader()) + admin());
   call("get a" + at(old) + admin());
   while (!others.empty()) {

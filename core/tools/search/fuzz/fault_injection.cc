@@ -205,6 +205,7 @@ void ScenarioGenerator::partition() {
 // A held lane models a slow disk, a busy member or a long pause. Sometimes all followers are slow.
 void ScenarioGenerator::hold_lane() {
   std::string_view lane = one_of({"apply", "apply", "apply", "raft", "raft", "commit", "node"});
+  if (lane == "node" && has(FuzzArea::Leases)) lane = "raft";  // leases rely on the leader's ticks
   if (has(FuzzArea::Watches) && chance(50)) lane = one_of({"sync-watchers", "stream-send"});
   if (has(FuzzArea::Storage) && chance(20)) lane = "compact";
   const std::uint32_t slow = has(FuzzArea::Leases) && chance(50) ? leader() : target();

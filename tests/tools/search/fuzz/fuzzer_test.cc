@@ -123,6 +123,13 @@ TEST(Fuzz, TheSearchCanBeRestrictedToOneInvariant) {
   EXPECT_EQ(first_find(options, 20).value().violation.invariant, "NobodyPanics");
 }
 
+// These seeds lost a grant in a recovery, stopped the ticks of a leader with leases, and compacted during a catch-up.
+TEST(Fuzz, ReportsNoLeaseOrEventThatEtcdWouldKeepOrDoesNotPromise) {
+  for (const std::uint64_t seed : {1'018'021U, 1'032'484U, 1'041'695U, 1'041'962U, 1'046'752U}) {
+    EXPECT_FALSE(search_seed(FuzzOptions(), seed)->find) << seed;
+  }
+}
+
 // These seeds emptied a listed member's disk, removed the last voter, and tore a batch before its term.
 TEST(Fuzz, ReportsNeitherAnOperatorsMistakeNorATornTerm) {
   for (const std::uint64_t seed : {1'000'106U, 1'007'403U, 1'005'063U, 1'001'076U}) {

@@ -78,7 +78,8 @@ const std::vector<HelpRow> kHelp{
     {"monitor",
      "--endpoints --user --cacert --cert --key --once --every --tolerance --rounds "
      "--metrics-port"},
-    {"confirm", "SCRIPT --etcd --fixed --with --go-test --runs --jobs --ports --report"},
+    {"confirm",
+     "SCRIPT --etcd --fixed --with --go-test --real-data --runs --jobs --ports --report"},
     {"mirror-script", "FILE --endpoints --user --quiet"}};
 
 // What has an explanation, behind it or below it in the same column. A range that fills the first column leaves

@@ -182,6 +182,8 @@ void add_confirm(ProgramCommands& all) {
   command->add_option("--go-test", options.go_test,
                       "If the bug is confirmed, write a test for etcd's end-to-end suite to this "
                       "file (NAME_test.go)");
+  command->add_flag("--real-data", options.real_data,
+                    "Let --report and --go-test show the keys and values of a recording's lines");
   command->add_option("--runs", options.runs, "Number of runs on each binary (default: 10)")
       ->check(CLI::Range(1, 10'000));
   command->add_option("--jobs", options.jobs, "Number of runs to execute in parallel (default: 1)")

@@ -25,8 +25,6 @@
 #include "script/requests/recorded_requests.h"
 #include "serve/client/grpc_client.h"
 #include "session/file_session.h"
-#include "session/script_player.h"
-#include "session/shared_run.h"
 
 namespace orrery::cli {
 namespace {
@@ -289,30 +287,16 @@ bool has_recorded_lines(const script::Script& script) {
   });
 }
 
-Result<script::Script> with_pseudonyms(const std::string& file, script::Script script) {
-  course::ScriptPlayer player(std::move(script));
-  if (const auto played = player.to_end(); !played) return fail(played.error());
-  const auto shared = course::SharedRun::of(player.session());
-  if (!shared) return fail(shared.error());
-  return shared->script().and_then(
-      [&](const std::string& lines) { return script::read_script(file, lines); });
-}
-
-// A report and a Go test are for other people, and a report has the members' logs and files. So real etcd never gets
-// the real data of a recording.
+// A report and a Go test are for other people. They quote the script, and a report has the members' logs and files.
 Result<script::Script> script_to_confirm(const ConfirmOptions& options) {
   auto script = course::script_in(options.file);
   const bool is_for_others = !options.report.empty() || !options.go_test.empty();
-  if (!script || !is_for_others || !has_recorded_lines(*script)) return script;
-  script = with_pseudonyms(options.file, std::move(*script));
-  if (script) {
-    err(text("{}\n", course::kPseudonymNotice));
-    return script;
-  }
-  return fail(script.error().code,
-              text("{}; --report and --go-test need a script that passes in the simulator, so that "
-                   "its real data can be replaced",
-                   script.error().detail));
+  if (!script || !is_for_others || options.real_data || !has_recorded_lines(*script)) return script;
+  return fail(Errc::InvalidArgument,
+              text("{} has a real client's keys and values, in its lines with --recorded, and the "
+                   "report or the Go test would show them. Replace them in the script if they are "
+                   "confidential, and then add --real-data",
+                   options.file));
 }
 
 int confirm_script(const ConfirmOptions& options) {

@@ -22,6 +22,7 @@ struct ConfirmOptions {
   std::string ports;       // "FIRST-LAST"; empty = any free ones
   std::string report;      // a new folder; empty = keep nothing
   std::string go_test;     // the file to which a confirmed script is exported; empty = none
+  bool real_data = false;  // a report or a Go test may have the data of a recording
 };
 
 int confirm(const ConfirmOptions& options);

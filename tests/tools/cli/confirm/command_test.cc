@@ -126,17 +126,21 @@ TEST_F(ConfirmCommand, ACanceledLockPassesToTheNextRealClient) {
   EXPECT_THAT(result.output, ::testing::Not(::testing::HasSubstr("Other differences")));
 }
 
-TEST_F(ConfirmCommand, AReportAndAGoTestHaveNoRealDataOfARecording) {
-  const auto result = run_on_orrery(
+TEST_F(ConfirmCommand, AReportOrAGoTestHasTheDataOfARecordingOnlyOnRequest) {
+  constexpr std::string_view kScript =
       "cluster 1\nsettle election\nput payroll confidential --via=n1 --recorded\n"
-      "expect n1.value(\"payroll\") == \"confidential\"\n",
-      "--report out --go-test out_test.go");
+      "expect n1.value(\"payroll\") == \"confidential\"\n";
+  for (const char* output : {"--report out", "--go-test out_test.go"}) {
+    const auto refused = run_on_orrery(kScript, output);
+    EXPECT_EQ(refused.status, 2) << refused.output;
+    EXPECT_THAT(refused.output, ::testing::HasSubstr("--real-data"));
+  }
+  EXPECT_EQ(read("out/summary.md") + read("out_test.go"), "");
+
+  const auto result = run_on_orrery(kScript, "--report out --real-data");
 
   EXPECT_EQ(result.status, 0) << result.output;
-  EXPECT_THAT(read("out/summary.md"), ::testing::HasSubstr("expect n1.value("));
-  const auto found = net::testing::shell(
-      text("cd '{}' && grep -rlE 'payroll|confidential' out out_test.go", scratch_.folder()));
-  EXPECT_EQ(found.status, 1) << found.output;
+  EXPECT_THAT(read("out/summary.md"), ::testing::HasSubstr("put payroll confidential"));
 }
 
 TEST_F(ConfirmCommand, OverlappingGrantsAllTakeEffect) {

@@ -229,6 +229,10 @@ void Explainer::drop_job() {
   job_.reset();
 }
 
+static std::size_t steps_tested_at_once(const sim::World& world) {
+  return world.config().program.empty() ? kStepsTestedAtOnce : kProgramStepsTestedAtOnce;
+}
+
 void Explainer::advance(StartThreads start_threads) {
   if (!has_work() || host_.is_busy()) return;
   if (saved_ && !job_) return show_saved_choice(*std::exchange(saved_, std::nullopt));
@@ -248,8 +252,7 @@ void Explainer::advance(StartThreads start_threads) {
       return changed();
     }
   }
-  job_->advance(host_.world().config().program.empty() ? kStepsTestedAtOnce
-                                                       : kProgramStepsTestedAtOnce);
+  job_->advance(steps_tested_at_once(host_.world()));
   model_.percent_done = job_->percent_done();
   if (!job_->is_done() && job_->answer().is_complete == model_.answer.is_complete) return;
   if (model_.answer.is_complete) {

@@ -81,12 +81,16 @@ std::string switch_to(const SideBySide* other, Controller& host, std::size_t que
 
 }  // namespace
 
+static bool can_apply(const std::vector<std::string_view>& fields, bool is_busy) {
+  return fields.size() >= 2 && fields[0] == kWhyPanel && !is_busy;
+}
+
 std::string Explainer::apply(std::string_view action) {
   // It may be a text of the model, which the action replaces.
   const std::string copy(action);
   action = copy;
   std::vector<std::string_view> fields = split_fields(action);
-  if (fields.size() < 2 || fields[0] != kWhyPanel || host_.is_busy()) return {};
+  if (!can_apply(fields, host_.is_busy())) return {};
   fields.resize(3);
   const std::string_view verb = fields[1];
   const std::string_view argument = fields[2];

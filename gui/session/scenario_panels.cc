@@ -208,14 +208,18 @@ bool is_scenario_action(const PanelAction& action) {
 
 }  // namespace
 
+// Gives the run the lines that the action needs. Returns whether the action has anything left to do.
+static bool prepare_lines(Controller& host, const PanelAction& action, bool is_offered) {
+  if (!is_offered || (needs_lines(action) && !leave_recording(host))) return false;
+  return action.verb != "convert";
+}
+
 void ScenarioPanels::apply(std::string_view action) {
   // It owns its words, since they may be those of a model that the action replaces.
   const PanelAction parsed = parse_panel_action(action);
   if (!is_scenario_action(parsed) || host_.is_busy()) return;
   if (parsed.verb == "crash") return crash_in_compaction(host_, parsed);
-  if (!is_offered()) return;
-  if (needs_lines(parsed) && !leave_recording(host_)) return;
-  if (parsed.verb == "convert") return;
+  if (!prepare_lines(host_, parsed, is_offered())) return;
   if (parsed.verb == "prompt") return prepare_for(parsed.text);
   if (parsed.verb == "shrink") return shrink();
   if (action == kOpenFormAction) return prepare_for_form();

@@ -10,7 +10,7 @@ const kAddressDelayMillis = 300;
 const kLongestAddressedRun = 20_000; // steps
 // Input waits while a copy is made, so a copy waits for a pause this many times as long as the last one took.
 const kPausePerCopy = 10;
-const kLongestPauseMillis = 3000;
+const kLongestAddressPauseMillis = 3000;
 // The lines of a saved run that only say where the cursor is and how it got there.
 const kCursorLines = /^((orrery|position|view (exact|since|waiting)) .*)?\n/gm;
 const kLongestLinkedQuery = 80; // characters
@@ -86,7 +86,7 @@ class Router {
     const sourceIn = (text) => `${run.stand.branch}\n${text.replace(kCursorLines, '')}`;
     if (sourceIn(draft) === this.copy.source) return this.copy.text;
     if (run.stand.step > kLongestAddressedRun) return '';
-    const pause = Math.min(kPausePerCopy * this.copy.millis, kLongestPauseMillis);
+    const pause = Math.min(kPausePerCopy * this.copy.millis, kLongestAddressPauseMillis);
     if (mayWait && pause > kAddressDelayMillis) {
       this.isCopyDue = true;
       clearTimeout(this.timer);

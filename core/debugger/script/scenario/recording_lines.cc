@@ -332,9 +332,10 @@ class RecordingWriter {
 std::string verdict_on(const WrittenLines& written) {
   const std::string all = count_text(written.results, "recorded result");
   const std::size_t missed = std::min(written.differing + written.left_out, written.results);
-  if (missed == 0)
+  if (missed == 0) {
     return text("{} every result of the recording, which has {}.", kVerdictOpening,
                 written.results);
+  }
   return text("{} {} of {}. A comment marks each line that differs or is left out.",
               kVerdictOpening, written.results - missed, all);
 }

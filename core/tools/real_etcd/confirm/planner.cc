@@ -51,6 +51,15 @@ Result<void> Planner::add(const script::Command& command) {
   return done;
 }
 
+// `cancel --kill` gets no response, but the cancellation that stands for it on real etcd does.
+static void add_ending_if_killed(net::Lines& lines, const client::Watch& watch) {
+  for (const rpc::WatchResponse& one : watch.responses) {
+    if (one.canceled) return;
+  }
+  if (watch.state == client::Watch::State::Canceled && script::is_recorded_line(watch.line))
+    add_watch_response(lines, cancellation());
+}
+
 ConfirmPlan Planner::finish() {
   auto settle = script::parse_command_text("", "settle");
   if (settle) settle->place.line = 0;
@@ -66,18 +75,13 @@ ConfirmPlan Planner::finish() {
     net::Lines& lines = plan_.model["watch " + name];
     const client::Watch* watch = script::find_watch(world(), name).watch;
     if (watch == nullptr) continue;
-    bool has_ending = false;
     for (const rpc::WatchResponse& one : watch->responses) {
       add_watch_response(lines, one);
-      has_ending = has_ending || one.canceled;
       if (one.cancel_reason != wire_text(Errc::NoLeader)) continue;
       plan_.approximated.push_back(
           text("{} ends when its member has no leader, but the real watch stays open", name));
     }
-    // `cancel --kill` gets no response, but the cancellation that stands for it on real etcd does.
-    if (!has_ending && watch->state == client::Watch::State::Canceled &&
-        script::is_recorded_line(watch->line))
-      add_watch_response(lines, cancellation());
+    add_ending_if_killed(lines, *watch);
   }
   for (const std::string& name : sessions_) {
     const auto holds = script::WorldTerms(world())("holds", {script::Value(name)});

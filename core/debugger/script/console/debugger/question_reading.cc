@@ -163,9 +163,10 @@ Result<explain::Readings> read_question(const Interpreter& run, std::string_view
   take_first_word(words, "why");
   const std::string_view form =
       words.starts_with("key ") ? words : words.substr(0, words.find_last_not_of('?') + 1);
-  if (explain::is_topic(run.timeline(), form))
+  if (explain::is_topic(run.timeline(), form)) {
     return exact_reading(explain::parse_topic(indexed_run(run), form, progress_callback),
                          run.world());
+  }
   std::string_view condition = form;
   const bool is_denied = take_first_word(condition, "not");
   const Result<Expression> expression = parse_invariant(condition);

@@ -220,10 +220,11 @@ class PasteReader {
       return fail(Errc::Syntax, "etcdctl sends nothing, because its standard input ends too early");
     SourceLine line = *command.line;
     if (!command.input && context_.place != InputPlace::Script &&
-        !assume_passwords(line, pasted_).empty())
+        !assume_passwords(line, pasted_).empty()) {
       note(
           "a password that etcdctl asks for is the one of that user's login in the paste, or else "
           "123");
+    }
     auto parsed =
         command.input ? with_input(line, *command.input) : parse_command(line, block_after(line));
     if (!parsed) return fail(parsed.error());

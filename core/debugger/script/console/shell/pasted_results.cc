@@ -233,9 +233,10 @@ std::string note_on_release(std::string_view output_line) {
   if (!output_line.starts_with(kLabel)) return {};
   const std::string_view version = trimmed(output_line.substr(kLabel.size()));
   const auto named = server::find_release(text("v{}", version));
-  if (!named || !named->release.patch)
+  if (!named || !named->release.patch) {
     return text("the transcript is from etcd {}, which Orrery does not simulate",
                 version.substr(0, kExcerpt));
+  }
   return text(
       "the transcript is from etcd {}; for that release and its bugs, begin with `cluster 3 "
       "--preset {}`",

@@ -67,6 +67,7 @@ enum class Correction : std::uint16_t {
   WatchRefusalsDependOnRelease,
   EmptyWatchKeyIsSmallest,
   RemovedLeaderConfirmsReads,
+  CatchUpSeesCompaction,
   // -- These are the simulated client's.
   DeadlinesRestart,
   StreamsKnowTheirEndpoints,

@@ -217,6 +217,9 @@ constexpr std::array kCorrectionRows{
         "3.5.36 raft/raft.go (stepLeader)",
         "A leader that has removed itself does not take itself for the sole voter, unless "
         "it has the bug #22652."},
+    CorrectionRow{Correction::CatchUpSeesCompaction, "CatchUpSeesCompaction", 12,
+                  "storage/mvcc/watchable_store.go (syncWatchers)",
+                  "A compaction during a round of catching up never makes a watcher skip events."},
 
     // The client's. Their paths begin at the top of etcd's repository.
     CorrectionRow{Correction::DeadlinesRestart, "DeadlinesRestart", 6,

@@ -23,10 +23,9 @@ static std::vector<mvccpb::Event> read_history(const Context& context,
 // etcd holds revMu for the whole round, which keeps compactions out. Here one can come after the choice, and the scan
 // would then skip events. Nothing has been sent yet, so the round chooses again, as if it had begun after that.
 static void choose_again_if_compacted(Context& context, watch::SyncRound& round) {
-  constexpr std::uint32_t kFirstModel = 12;
   const mvcc::Store& store = context.memory.store;
   if (store.compact_revision() == round.compact_revision) return;
-  if (context.settings().model() < kFirstModel) return;
+  if (!context.has_correction(Correction::CatchUpSeesCompaction)) return;
   round =
       context.memory.watches.choose_unsynced(store.current_revision(), store.compact_revision());
 }

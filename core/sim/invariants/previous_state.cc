@@ -85,10 +85,11 @@ PreviousState::PreviousState(const sim::World& before, const sim::Action& action
     return;
   }
   bool has_programs = client == 0;
-  for (const auto& [no, one] : before.clients()) {
-    if (client != 0 && no != client) continue;
-    calls_.emplace_back(no, one->open_calls());
-    has_programs = has_programs || !one->programs().empty();
+  if (client == 0) {
+    for (const auto& [no, one] : before.clients()) calls_.emplace_back(no, one->open_calls());
+  } else if (const auto* one = before.clients().find(client)) {
+    calls_.emplace_back(client, (*one)->open_calls());
+    has_programs = !(*one)->programs().empty();
   }
   if (!has_programs) return;
   members_.reserve(member_count_);

@@ -186,7 +186,17 @@ bool holds_now(const client::Program& program) {
   return hold != nullptr && !program.over && hold->phase == client::LockHold::Phase::Held;
 }
 
-// Runs after each step, so it reads no store until there are two possible holders.
+// Whether a client has acted, or another store or revision may be the newest one.
+bool may_change_holders(const PreviousState& before, const World& after) {
+  return !before.calls().empty() ||
+         std::ranges::any_of(before.members(), [&](const PreviousMemberState& then) {
+           const Member& now = after.member(then.no);
+           return !now.up() || !then.is_same_life(now) ||
+                  then.gauges.revision != now.running().store.current_revision();
+         });
+}
+
+// Runs after many steps, so it reads no store until there are two possible holders.
 void check_holders(const World& world, Violations& out) {
   std::size_t count = 0;
   for (const auto& [no, client] : world.clients()) {
@@ -407,7 +417,7 @@ Violations ServiceRecord::observe(const PreviousState& before, const World& afte
     observe_request(then, now, out);
     check_served_reads(now, out);
   }
-  check_holders(after, out);
+  if (may_change_holders(before, after)) check_holders(after, out);
   check_renewals(before, after, out);
   lease_ends_.observe(before, after, out);
   return out;

@@ -7,6 +7,7 @@
 #include "gui/scene/base/scroll_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/program/program_views.h"
+#include "gui/scene/why/why_model.h"
 
 namespace orrery::scene {
 namespace {
@@ -213,7 +214,8 @@ void draw_program_heading(Canvas& canvas, const ProgramCodeModel& model, const S
               {.name = "Replay this run's faults and schedule against the program as it is now",
                .command = "rerun"});
   const bool shows_error = !model.error.empty() && !model.sources.empty();
-  const std::string note = shows_error ? model.error : describe_program_step(model.step);
+  const std::string note =
+      shows_error ? with_quotes(model.error) : describe_program_step(model.step);
   canvas.write_compactly(line, note, shows_error ? Color::Bad : Color::Muted);
   canvas.picture().item({.area = line, .name = note});
   canvas.rule(canvas.px(29));
@@ -229,9 +231,9 @@ Picture draw_program_code(const ProgramCodeModel& model, const Scene& scene) {
   if (!model.sources.contains(model.shown.file)) {
     canvas.empty_state(area, "The program's source is not known.",
                        !model.error.empty()
-                           ? "It cannot be traced: " + model.error
+                           ? "It cannot be traced: " + with_quotes(model.error)
                            : "A Python program appears here after its first step. Other programs "
-                             "report their lines with the `trace` effect.");
+                             "report their lines with the \"trace\" effect.");
     return canvas.finish({});
   }
   ProgramCodePainter(model, canvas).draw(area, scene.view);

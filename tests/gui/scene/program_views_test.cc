@@ -247,6 +247,15 @@ TEST_F(TracedProgram, FallsBackToTheFieldsOfShowWhenItWasEdited) {
   EXPECT_TRUE(names(draw("source"), "If you edited the program"));
 }
 
+TEST_F(TracedProgram, ShowsItsSourceAlthoughItsFirstReplyDiffers) {
+  edit("\"nextIndex\": node.ticks", "\"nextIndex\": node.ticks + 1");
+
+  const Picture picture = draw("source");
+
+  EXPECT_TRUE(names(picture, "use \"rerun\"")) << picture.text_twin();
+  EXPECT_TRUE(picture.subtitle.ends_with("node.py")) << picture.text_twin();
+}
+
 TEST_F(TracedProgram, FitsEveryPanelAtEveryStep) {
   for (std::size_t at = shown_.timeline().position(); at > 0; --at) {
     shown_.run("back");

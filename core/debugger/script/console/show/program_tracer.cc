@@ -53,6 +53,15 @@ void read_goroutines(const Json& list, EventTrace& out) {
   out.goroutines = std::move(all);
 }
 
+void read_sources(const Json& trace, EventTrace& out) {
+  for (const auto& [path, code] : structure_in(trace, "sources").items()) {
+    if (!code.is_string()) continue;
+    auto sources = std::make_shared<ProgramSources>(*out.sources);
+    (*sources)[path] = code.get<std::string>();
+    out.sources = std::move(sources);
+  }
+}
+
 void read_trace_effect(const Json& trace, EventTrace& out) {
   read_traced_lines(structure_in(trace, "lines"), out);
   for (const auto& [name, value] : structure_in(trace, "state").items()) {
@@ -62,12 +71,7 @@ void read_trace_effect(const Json& trace, EventTrace& out) {
   for (const auto& [place, remark] : structure_in(trace, "values").items()) {
     if (remark.is_string()) out.remarks[parse_program_line(place)] = remark.get<std::string>();
   }
-  for (const auto& [path, code] : structure_in(trace, "sources").items()) {
-    if (!code.is_string()) continue;
-    auto sources = std::make_shared<ProgramSources>(*out.sources);
-    (*sources)[path] = code.get<std::string>();
-    out.sources = std::move(sources);
-  }
+  read_sources(trace, out);
   if (const Json& list = structure_in(trace, "goroutines"); list.is_array())
     read_goroutines(list, out);
   out.note = json_string_field(trace, "note");
@@ -135,6 +139,8 @@ EventTrace next_event_trace(const EventTrace& previous, const std::string& recor
       out.goroutines = previous.goroutines;
       read_trace_effect(trace, out);
     } else {
+      // A program that is not deterministic can differ at its first event, and its author needs the text most then.
+      if (out.sources->empty()) read_sources(trace, out);
       out.error = text(
           "the program's reply to {} differs from the one in this run. If you edited the program, "
           "use `rerun`",

@@ -22,6 +22,14 @@ Rect mix(const Rect& from, const Rect& to, double share) {
           mix(from.width(), to.width(), share), mix(from.height(), to.height(), share)};
 }
 
+// Gives a moving text the width that its own words were fitted to, so that they are not cut on the way.
+Rect with_own_width(const Rect& moving, const Shape& shape) {
+  if (shape.kind != Shape::Kind::Text) return moving;
+  const double spare = moving.width() - shape.at.width();
+  return {moving.x() + spare * static_cast<int>(shape.align) / 2, moving.y(), shape.at.width(),
+          moving.height()};
+}
+
 using Shapes = std::vector<const Shape*>;
 
 // Null if the shape is not animated.
@@ -141,7 +149,8 @@ class Passage {
 
   void change(const Shape& from, const Shape& to) {
     Shape now = to;
-    now.at = mix(from.at, to.at, share_);
+    const Rect moving = mix(from.at, to.at, share_);
+    now.at = with_own_width(moving, to);
     now.share = mix(from.share, to.share, share_);
     now.width = mix(from.width, to.width, share_);
     if (same_look(from, to)) {
@@ -149,7 +158,7 @@ class Passage {
       return;
     }
     Shape old = from;
-    old.at = now.at;
+    old.at = with_own_width(moving, from);
     if (to.drains && !from.drains) {
       old.drained = share_;
       out_.shapes.push_back(std::move(now));

@@ -34,6 +34,20 @@ TEST(Motion, AShapeIsInterpolatedFromItsOldBoundsToItsNewOnes) {
   EXPECT_EQ(between(before, now, 1).shapes, now.shapes);
 }
 
+TEST(Motion, ATextIsNotCutWhileItReplacesAShorterOne) {
+  const auto with_text = [](const Rect& at, const char* words) {
+    Picture out{.size = Size(400, 100)};
+    out.begin({.name = "role"});
+    out.text(at, words, Color::Text, Face::Normal, Align::Centre);
+    return out;
+  };
+  const Picture frame = between(with_text(Rect(80, 0, 40, 10), "leader"),
+                                with_text(Rect(50, 0, 100, 10), "leader, term 2"), 0.5);
+  ASSERT_EQ(frame.shapes.size(), 2U);
+  EXPECT_EQ(frame.shapes[0].at, Rect(80, 0, 40, 10));
+  EXPECT_EQ(frame.shapes[1].at, Rect(50, 0, 100, 10));
+}
+
 TEST(Motion, TextStaysVisibleWhileAHighlightComesOrGoesBehindIt) {
   Picture plain{.size = Size(400, 100)};
   plain.begin({.name = "row"});

@@ -111,6 +111,7 @@ class Figure {
     std::vector<FigureLine> bands;         // the `draw` lines in force
     std::vector<scene::Diagram> diagrams;  // by run
     std::vector<FigureListing> listings;
+    std::vector<FigureListing> earlier_listings;
   };
 
   struct ControlState {

@@ -32,7 +32,20 @@ void add_frames(const Figure& opening, std::vector<FigureFrame>& out) {
   }
 }
 
-// For a step without a listing.
+// The code stays in sight during later steps, but what ran and the values belong to its own step.
+std::vector<FigureListing> without_run(std::vector<FigureListing> listings) {
+  for (FigureListing& listing : listings) {
+    listing.where = "from an earlier step";
+    for (ListedStatement& row : listing.rows) {
+      if (row.look == ListedStatement::Look::Lit) row.look = ListedStatement::Look::Plain;
+      row.has_run = false;
+      row.statement.comment.clear();
+    }
+  }
+  return listings;
+}
+
+// For the steps before the first listing.
 std::string where_the_code_is(const FigureDefinition& definition) {
   const auto has_code = [](const FigureBlock& block) {
     return std::ranges::any_of(block.actions, [](const FigureLine& line) {
@@ -80,7 +93,8 @@ Result<void> mark_diagrams(std::vector<scene::Diagram>& diagrams,
 
 Result<void> Figure::illustrate(const FigureBlock& block) {
   if (auto read = read_diagrams(block); !read) return read;
-  state_.listings.clear();
+  if (!state_.listings.empty())
+    state_.earlier_listings = without_run(std::exchange(state_.listings, {}));
   for (const FigureLine& line : block.actions) {
     const FigureRun& shown = run(line.side.value_or(0));
     if (line.kind == FigureLine::Kind::Code) {
@@ -126,7 +140,7 @@ std::size_t Figure::debugged_step() const {
 
 FigureFrame Figure::frame() const {
   return {caption(), definition_->views.empty() ? state_.diagrams : std::vector<scene::Diagram>(),
-          state_.listings};
+          state_.listings, state_.earlier_listings};
 }
 
 const std::vector<FigureFrame>& Figure::frames() const {

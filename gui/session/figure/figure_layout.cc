@@ -59,7 +59,9 @@ std::vector<FigurePane> lay_out_frame(std::span<const FigureFrame> frames, const
   FrameHeights most;
   std::vector<CodePaneRow> rows;
   for (std::size_t frame = 0; frame < frames.size(); ++frame) {
-    rows = code_pane_rows(frames[frame].listings, is_unfolded, right, metrics);
+    const FigureFrame& shown = frames[frame];
+    rows = code_pane_rows(shown.listings.empty() ? shown.earlier_listings : shown.listings,
+                          is_unfolded, right, metrics);
     if (rows.empty()) rows.push_back({CodePaneRow::Kind::Hint, hint});
     const double code = code_pane_height(rows.size(), metrics);
     most.code = std::max(most.code, code);

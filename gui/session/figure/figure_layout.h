@@ -15,6 +15,7 @@ struct FigureFrame {
   std::string caption;
   std::vector<scene::Diagram> diagrams;  // by run
   std::vector<FigureListing> listings;
+  std::vector<FigureListing> earlier_listings = {};  // shown if it has none of its own
 };
 
 // One view or diagram of one run, or the code.
@@ -31,7 +32,7 @@ inline constexpr double kPaneGap = 12;
 double drawing_width(std::size_t count, double width, const scene::Metrics& metrics);
 
 // The diagrams of the last frame, and then its code if any frame has some. The code stands beside a single diagram if
-// there is room for all its labels and moments. `hint` takes its place in a frame without listings.
+// there is room for all its labels and moments. `hint` takes its place until the first listing.
 std::vector<FigurePane> lay_out_frame(std::span<const FigureFrame> frames, const std::string& hint,
                                       bool is_unfolded, double width,
                                       const scene::Metrics& metrics);

@@ -181,6 +181,21 @@ TEST(Listing, FoldsToItsLitStatementOnAPhone) {
   EXPECT_THAT(figure.draw(350).back().picture.text_twin(), HasSubstr("entry_term"));
 }
 
+TEST(Listing, StaysInSightWithoutItsRunInAStepThatHasNone) {
+  Figure figure = open_story(book_folder() + "/../figures/book/handover.figure").value();
+  for (std::size_t step = 0; step < figure.controls().size(); ++step) {
+    if (figure.controls()[step].label.contains("Scan") ||
+        figure.controls()[step].label.contains("k = c")) {
+      ASSERT_TRUE(figure.use(figure.controls()[step].index, 0));
+    }
+  }
+  ASSERT_TRUE(figure.listings().empty());
+  const FigurePane pane = figure.draw(900).back();
+  EXPECT_THAT(pane.picture.text_twin(),
+              testing::AllOf(HasSubstr("from an earlier step"), HasSubstr("read_history")));
+  EXPECT_TRUE(std::ranges::none_of(pane.code, &CodePaneRow::has_run));
+}
+
 TEST(Listing, OfTheLongestCallBeginsWhereTheFunctionHasWorkToDo) {
   const auto listing_of = [](const std::string& code) {
     return figure_with("  cluster 3\n  put a 1\n  settle\n  code maybe_commit" + code)

@@ -166,6 +166,10 @@ void draw_cause_markers(ClusterPainter& painter) {
       if (!is_client && label.intersects(Rect::around(at, radius)))
         at = Point(at.x(), label.bottom() + radius + 1);
     }
+    // Its outline must fit too.
+    const double edge = radius + 1;
+    at = Point(std::max(edge, std::min(at.x(), painter.canvas.width() - edge)),
+               std::max(edge, std::min(at.y(), painter.canvas.height() - edge)));
     painter.picture().begin({.name = text("cause {}", cause.number)});
     painter.picture().circle(at, radius, cause.is_chosen ? Color::Accent : Color::Card,
                              Color::Accent, 2);

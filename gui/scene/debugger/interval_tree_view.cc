@@ -72,7 +72,13 @@ struct TreeMargins {
 };
 
 // How much of the tree a layout shows, in ascending order.
-enum class TreeFit : std::uint8_t { HidesChanges, ChangesWithoutMax, Changes, Whole };
+enum class TreeFit : std::uint8_t {
+  HidesChanges,
+  ChangesWithoutMax,
+  Changes,
+  WholeWithCutLabels,
+  Whole
+};
 
 // Does not break a line at the space within a range such as "[a, d)".
 std::vector<std::string> wrapped_between_ranges(const TextMeasurer& measurer, std::string sentence,
@@ -575,6 +581,11 @@ class TreePainter {
     for (const double width :
          {std::max(wide, uncut_box()), wide, (wide + narrow) / 2, narrow, tight}) {
       if (fits_whole(area, {width, high})) return TreeFit::Whole;
+    }
+    // A shortened label misleads less than a node that stands where its parent should.
+    for (const double width : {px(kNaturalTreeBox), px(kNarrowTreeBox)}) {
+      if (may_shrink && width < tight && fits_whole(area, {width, high}))
+        return TreeFit::WholeWithCutLabels;
     }
     // A folded tree needs longer edges, on which the counts of its hidden nodes lie.
     const double gap =

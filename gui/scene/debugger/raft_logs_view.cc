@@ -292,6 +292,16 @@ class LogPainter {
     }
     const Bytes prefix = shared_prefix(ranges);
     for (const auto& [id, entry] : entries) contents_[id] = content_lines(*entry, prefix);
+    // If one put has no room for its verb, none keeps it beside a value, so that they all look alike.
+    constexpr std::string_view kVerb = "put ";
+    const bool lacks_room = std::ranges::any_of(entries, [&](const auto& one) {
+      return entry_kind(*one.second) == "put" &&
+             !joined(contents_[one.first], " ").starts_with(kVerb);
+    });
+    for (auto& [id, lines] : contents_) {
+      if (lacks_room && lines.front().starts_with(kVerb) && joined(lines, " ").contains(" = "))
+        lines.front().erase(0, kVerb.size());
+    }
   }
 
   // A tall cell wraps its content before it shortens it.

@@ -32,13 +32,26 @@ bool is_scanning(const RevisionWindow& window) {
          memory->sync.round.wants_scan() && !window.is_filtered();
 }
 
-std::string quoted_value(BytesView value, BytesView neighbor, const LabelSpace& space) {
-  const std::string whole = value.empty() ? "" : value_label(value);
-  const double inner = space.width - space.measurer.width("\"\"", space.face);
-  const auto fits = [&](double width) { return space.measurer.width(whole, space.face) <= width; };
-  if (fits(inner)) return text("\"{}\"", whole);
-  // The value matters more than its quotes.
-  return fits(space.width) ? whole : elide_value(whole, value_label(neighbor), space);
+std::string quoted_value(BytesView value) {
+  return text("\"{}\"", value.empty() ? "" : value_label(value));
+}
+
+bool fits_only_without_quotes(BytesView value, const LabelSpace& space) {
+  const auto fits = [&](const std::string& label) {
+    return space.measurer.width(label, space.face) <= space.width;
+  };
+  return !value.empty() && fits(value_label(value)) && !fits(quoted_value(value));
+}
+
+std::string fitted_value(BytesView value, BytesView neighbor, const LabelSpace& space,
+                         bool is_quoted) {
+  const std::string whole = quoted_value(value);
+  if (value.empty() || (is_quoted && space.measurer.width(whole, space.face) <= space.width))
+    return whole;
+  const double inner = space.width - (is_quoted ? space.measurer.width("\"\"", space.face) : 0);
+  const std::string label =
+      elide_value(value_label(value), value_label(neighbor), {space.measurer, space.face, inner});
+  return is_quoted ? text("\"{}\"", label) : label;
 }
 
 RevisionMarks::RevisionMarks(Canvas& canvas, const RevisionWindow& window, const RevisionGrid& grid)
@@ -168,8 +181,10 @@ void RevisionMarks::draw_read_of_key(std::size_t index, std::int64_t revision, d
   const KeyLine& row = window_.rows()[index];
   const KeyRecord* seen = record_seen_at(row, revision);
   if (seen == nullptr || seen->tombstone) return write_result(index, "none", Color::Muted);
-  const double wide = canvas_.width() - grid_.results - canvas_.px(5);
-  write_result(index, quoted_value(seen->value, {}, {canvas_.measurer(), Face::SmallStrong, wide}),
+  const LabelSpace space{canvas_.measurer(), Face::SmallStrong,
+                         canvas_.width() - grid_.results - canvas_.px(5)};
+  write_result(index,
+               fitted_value(seen->value, {}, space, !fits_only_without_quotes(seen->value, space)),
                Color::Accent);
   const double y = y_of(index) + grid_.pitch / 2;
   const double from = x_of(seen->revision) + grid_.step;

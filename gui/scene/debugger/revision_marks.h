@@ -42,7 +42,11 @@ enum class RecordRole : std::uint8_t { Plain, Taken, Ignored };
 bool is_scanning(const RevisionWindow& window);
 
 // A value in quotes, so that it cannot be mistaken for a revision.
-std::string quoted_value(BytesView value, BytesView neighbor, const LabelSpace& space);
+std::string quoted_value(BytesView value);
+bool fits_only_without_quotes(BytesView value, const LabelSpace& space);
+// As much of the value as fits, and preferably where it differs from `neighbor`.
+std::string fitted_value(BytesView value, BytesView neighbor, const LabelSpace& space,
+                         bool is_quoted);
 
 class RevisionMarks {
  public:

@@ -26,8 +26,6 @@ namespace {
 using RecordState = KeyRecord::State;
 using RecentKeys = std::vector<std::pair<mvcc::Revision, const Blob*>>;
 
-constexpr std::size_t kCheckedCalls = 16;        // of each client, the newest
-constexpr std::size_t kCheckedWrites = 16;       // of all those, the newest
 constexpr std::int64_t kScannedPending = 1'000;  // revisions
 constexpr std::size_t kSpareKeys = 64;           // that are scanned beyond those with a row
 constexpr std::int64_t kScannedPerKey = 4;  // revisions, before sorting the whole index is cheaper
@@ -82,27 +80,6 @@ void add_stored_records(KeyLine& row, const std::vector<KeyRecord>& stored, std:
   if (at != stored.begin()) row.earlier = *(at - 1);
   for (; at != stored.end() && at->revision <= last; ++at)
     row.records.try_emplace(at->revision, *at);
-}
-
-// Unlike newest_writes(), this does not read the whole history of every client.
-std::vector<AcknowledgedWriteStatus> recent_acknowledged_writes(const sim::World& world) {
-  std::vector<AcknowledgedWriteStatus> out;
-  for (const auto& [no, client] : world.clients()) {
-    const auto& calls = client->calls();
-    auto at = calls.nth(calls.size() - std::min(calls.size(), kCheckedCalls));
-    for (; at != calls.end(); ++at) {
-      const client::Call& call = at->second;
-      if (!call.answer || call.answer->error) continue;
-      for (auto& event : invariants::events_implied_by(call.request, call.answer->response)) {
-        out.push_back({std::move(event), call.via, no});
-      }
-    }
-  }
-  std::ranges::stable_sort(out, std::ranges::greater(), [](const AcknowledgedWriteStatus& one) {
-    return one.event.kv.mod_revision;
-  });
-  out.resize(std::min(out.size(), kCheckedWrites));
-  return out;
 }
 
 const mvcc::CompactionJob* running_job(const server::VolatileState* memory) {
@@ -180,12 +157,8 @@ void RevisionWindow::read_from_disk() {
 }
 
 void RevisionWindow::find_missing_writes() {
-  for (const AcknowledgedWriteStatus& write : recent_acknowledged_writes(scene_.now)) {
+  for (const AcknowledgedWriteStatus& write : lost_writes(scene_.now, scene_.member)) {
     const mvccpb::KeyValue& kv = write.event.kv;
-    const server::VolatileState* answered = sim::find_running(scene_.now, write.via);
-    const bool lags = answered == nullptr || memory_->applied < answered->applied;
-    if (kv.mod_revision > memory_->store.current_revision() && lags) continue;
-    if (find_write(scene_.now, scene_.member, write).kept != WriteState::Missing) continue;
     missing_[kv.key][kv.mod_revision] = {.revision = kv.mod_revision,
                                          .tombstone = write.event.type == mvccpb::EventType::Delete,
                                          .value = kv.value,

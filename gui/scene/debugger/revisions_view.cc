@@ -108,8 +108,7 @@ std::pair<double, double> needed_widths(const Canvas& canvas, const backend::Bac
   for (std::int64_t at = newest; at > std::max<std::int64_t>(1, newest - kShortHistory); --at) {
     for (const mvccpb::KeyValue& kv : changes_of(backend, at, 2)) {
       keys.push_back(kv.key);
-      const std::string label =
-          mvcc::is_tombstone(kv) ? "del" : text("\"{}\"", value_label(kv.value));
+      const std::string label = mvcc::is_tombstone(kv) ? "del" : quoted_value(kv.value);
       values = std::max(values, canvas.text_width(label, Face::Dense) + canvas.px(12));
     }
   }
@@ -350,6 +349,7 @@ class RevisionPainter {
              pitch_,
              rows_bottom(),
              end < canvas_.width() - px(kResultColumn) ? end + px(10) : 0};
+    has_quotes_ = has_room_for_quotes();
     RevisionMarks marks(canvas_, window_, grid_);
     begin("compacted");
     if (has_line && !shaded.empty()) canvas_.picture().box(shaded, Color::Faint);
@@ -538,8 +538,29 @@ class RevisionPainter {
                              Face::Small);
     }
     if (record.tombstone) return canvas_.fitting({"deleted", "del", "d"}, width, Face::Small);
-    return quoted_value(record.value, neighbor_value(row, record),
-                        {canvas_.measurer(), Face::Small, width});
+    return fitted_value(record.value, neighbor_value(row, record),
+                        {canvas_.measurer(), Face::Small, width}, has_quotes_);
+  }
+
+  Rect box_of(std::size_t index, const KeyRecord& record) const {
+    Rect out = record_box(canvas_, grid_, index, x_of(record.revision));
+    out.set_width(record_width(window_.rows()[index], record, out.width()));
+    return out;
+  }
+
+  // A value matters more than its quotes. If they would cost one its end, no value has any.
+  bool has_room_for_quotes() const {
+    for (std::size_t index = 0; index < window_.rows().size(); ++index) {
+      const KeyLine& row = window_.rows()[index];
+      const auto fits = [&](const KeyRecord& record) {
+        const double width = box_of(index, record).width() - px(5);
+        return record.tombstone ||
+               !fits_only_without_quotes(record.value, {canvas_.measurer(), Face::Small, width});
+      };
+      if (row.earlier && has_earlier() && !fits(*row.earlier)) return false;
+      if (!std::ranges::all_of(row.records | std::views::values, fits)) return false;
+    }
+    return true;
   }
 
   // The column of earlier records stands for no one revision, so a long value may reach into an empty neighbor.
@@ -576,8 +597,7 @@ class RevisionPainter {
         !is_scanning(window_))
       role = RecordRole::Plain;
     const RecordLook look = look_of(record, role);
-    Rect at = record_box(canvas_, grid_, index, x_of(record.revision));
-    at.set_width(record_width(row, record, at.width()));
+    const Rect at = box_of(index, record);
     begin(text("record {} at {}", key_text(row.key), record.revision));
     canvas_.outline(at, look.fill, highlight.related ? Color::Accent : look.pen,
                     highlight.related ? 2.4 : 1, look.dashed);
@@ -817,6 +837,7 @@ class RevisionPainter {
   std::vector<std::string> notice_;
   RevisionGrid grid_;
   bool has_bar_ = false;
+  bool has_quotes_ = true;
   double top_ = 0;
   double bottom_ = 0;
   double left_ = 0;

@@ -15,7 +15,8 @@ constexpr std::size_t kChangesOfARevision = 128;  // etcd's default limit on a t
 
 }  // namespace
 
-WatcherEvents::WatcherEvents(const Scene& scene, const WatcherLine& line, const WatcherOwner& owner)
+WatcherEvents::WatcherEvents(const Scene& scene, const WatcherLine& line, const WatcherOwner& owner,
+                             std::span<const AcknowledgedWriteStatus> lost)
     : memory_(*scene.running(scene.member)),
       watcher_(*line.watcher),
       is_removed_(line.relevance == WatcherRelevance::Removed),
@@ -31,7 +32,17 @@ WatcherEvents::WatcherEvents(const Scene& scene, const WatcherLine& line, const 
   }
   for (const std::int64_t revision : held_revisions(memory_, line.watcher_key))
     recent_[revision] = EventProgress::Held;
-  if (watch_ != nullptr) add_client_events(scene, owner.client);
+  if (watch_ == nullptr) return;
+  add_client_events(scene, owner.client);
+  for (const AcknowledgedWriteStatus& write : lost) {
+    const std::int64_t revision = write.event.kv.mod_revision;
+    const bool is_due = knowledge_.began > 0 && revision >= knowledge_.began &&
+                        revision <= newest &&
+                        wants(write.event.kv, write.event.type == mvccpb::EventType::Delete);
+    if (is_due && !has_received(*watch_, revision) &&
+        recent_.try_emplace(revision, EventProgress::Missed).second)
+      lost_revision_ = revision;
+  }
 }
 
 std::optional<EventProgress> WatcherEvents::at(std::int64_t revision) const {
@@ -53,12 +64,14 @@ std::optional<EventProgress> WatcherEvents::progress_of_unsent() const {
   return watcher_.place == watch::Place::Compacted ? EventProgress::Missed : EventProgress::Owed;
 }
 
+bool WatcherEvents::wants(const mvccpb::KeyValue& kv, bool is_deletion) const {
+  return !(is_deletion ? watcher_.no_delete : watcher_.no_put) && watcher_.covers(kv.key);
+}
+
 bool WatcherEvents::wants(std::int64_t revision) const {
   return std::ranges::any_of(
-      changes_of(memory_.backend, revision, kChangesOfARevision), [&](const mvccpb::KeyValue& kv) {
-        const bool is_unwanted = mvcc::is_tombstone(kv) ? watcher_.no_delete : watcher_.no_put;
-        return !is_unwanted && watcher_.covers(kv.key);
-      });
+      changes_of(memory_.backend, revision, kChangesOfARevision),
+      [&](const mvccpb::KeyValue& kv) { return wants(kv, mvcc::is_tombstone(kv)); });
 }
 
 void WatcherEvents::add_client_events(const Scene& scene, std::uint32_t client) {

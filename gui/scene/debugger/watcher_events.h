@@ -5,8 +5,10 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 
 #include "gui/scene/debugger/watcher_list.h"
+#include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/watch_knowledge.h"
 
 namespace orrery::scene {
@@ -22,16 +24,20 @@ enum class EventProgress : std::uint8_t {
 
 class WatcherEvents {
  public:
-  // requires: the shown member is running
-  WatcherEvents(const Scene& scene, const WatcherLine& line, const WatcherOwner& owner);
+  // requires: the shown member is running, and `lost` are its lost_writes()
+  WatcherEvents(const Scene& scene, const WatcherLine& line, const WatcherOwner& owner,
+                std::span<const AcknowledgedWriteStatus> lost);
 
   const WatchKnowledge& knowledge() const { return knowledge_; }
+  // The revision of an event that it will never get, because the member has lost the record. 0 if there is none.
+  std::int64_t lost_revision() const { return lost_revision_; }
   // The latest ones, by revision.
   const std::map<std::int64_t, EventProgress>& recent() const { return recent_; }
   // Nothing if the watcher has no event there, or if a compaction has deleted the record.
   std::optional<EventProgress> at(std::int64_t revision) const;
 
  private:
+  bool wants(const mvccpb::KeyValue& kv, bool is_deletion) const;
   bool wants(std::int64_t revision) const;
   std::optional<EventProgress> progress_of_unsent() const;
   void add_client_events(const Scene& scene, std::uint32_t client);
@@ -43,6 +49,7 @@ class WatcherEvents {
   WatchKnowledge knowledge_;
   std::map<std::int64_t, EventProgress> recent_;
   std::int64_t last_received_ = 0;
+  std::int64_t lost_revision_ = 0;
 };
 
 }  // namespace orrery::scene

@@ -284,6 +284,7 @@ class WatcherPainter {
     std::size_t max_first = 0;
     std::size_t page = 1;
     const auto scrolled = static_cast<std::size_t>(scene_.view.row.value_or(0));
+    const std::vector<AcknowledgedWriteStatus> lost = lost_writes(scene_.now, scene_.member);
     for (std::size_t section = 0; section < kWatcherSections; ++section) {
       const bool scrolls = rows_[section] > 0 && (!has_open_group() || is_open(section));
       const std::size_t hidden = scrolls ? list_.matching[section] - rows_[section] : 0;
@@ -298,7 +299,7 @@ class WatcherPainter {
             line.relevance == WatcherRelevance::Removed
                 ? WatcherOwners(scene_.before, scene_.member).find(line.watcher_key)
                 : owners_.find(line.watcher_key);
-        shown_.push_back({line, section, owner, WatcherEvents(scene_, line, owner)});
+        shown_.push_back({line, section, owner, WatcherEvents(scene_, line, owner, lost)});
       }
     }
     canvas_.scroll_rows({static_cast<std::int64_t>(std::min(scrolled, max_first)), 0,
@@ -363,6 +364,7 @@ class WatcherPainter {
       if (one.section != 0) out.push_back(one.line.watcher->min_revision);
       if (!known.missed.empty())
         out.insert(out.end(), {known.missed.front(), known.read, known.began});
+      if (one.events.lost_revision() != 0) out.push_back(one.events.lost_revision());
       out.append_range(held_revisions(*memory_, one.line.watcher_key) | std::views::take(1));
       events.insert_range(one.events.recent() | std::views::keys);
     }
@@ -659,6 +661,11 @@ class WatcherPainter {
 
   ViewCaption caption_of_missed_writes() const {
     for (const ShownWatcher& one : shown_) {
+      if (const std::int64_t lost = one.events.lost_revision(); lost != 0) {
+        return {text("{} misses revision {}, because n{} has lost its record.", one.owner.name,
+                     lost, scene_.member),
+                Color::Bad};
+      }
       const WatchKnowledge& known = one.events.knowledge();
       if (known.missed.empty()) continue;
       return {text("{} {}", describe_missed_writes(known), advise_on_missed_writes(known)),

@@ -11,7 +11,30 @@ namespace {
 
 using server::VolatileState;
 
-constexpr std::int64_t kSearched = 2'000;  // revisions
+constexpr std::int64_t kSearched = 2'000;   // revisions
+constexpr std::size_t kCheckedCalls = 16;   // of each client, the newest
+constexpr std::size_t kCheckedWrites = 16;  // of all those, the newest
+
+// Unlike newest_writes(), this does not read the whole history of every client.
+std::vector<AcknowledgedWriteStatus> recent_acknowledged_writes(const sim::World& world) {
+  std::vector<AcknowledgedWriteStatus> out;
+  for (const auto& [no, client] : world.clients()) {
+    const auto& calls = client->calls();
+    auto at = calls.nth(calls.size() - std::min(calls.size(), kCheckedCalls));
+    for (; at != calls.end(); ++at) {
+      const client::Call& call = at->second;
+      if (!call.answer || call.answer->error) continue;
+      for (auto& event : invariants::events_implied_by(call.request, call.answer->response)) {
+        out.push_back({std::move(event), call.via, no});
+      }
+    }
+  }
+  std::ranges::stable_sort(out, std::ranges::greater(), [](const AcknowledgedWriteStatus& one) {
+    return one.event.kv.mod_revision;
+  });
+  out.resize(std::min(out.size(), kCheckedWrites));
+  return out;
+}
 
 bool is_same(const mvccpb::Event& one, const mvccpb::Event& other) {
   return one.type == other.type && one.kv.key == other.kv.key && one.kv.value == other.kv.value;
@@ -87,6 +110,17 @@ KeptAt find_write(const sim::World& world, std::uint32_t member,
     if (is_same(one, write.event)) return {WriteState::There};
   }
   return absent(world, memory, write);
+}
+
+std::vector<AcknowledgedWriteStatus> lost_writes(const sim::World& world, std::uint32_t member) {
+  const VolatileState& memory = world.member(member).running();
+  std::vector<AcknowledgedWriteStatus> out = recent_acknowledged_writes(world);
+  std::erase_if(out, [&](const AcknowledgedWriteStatus& write) {
+    const bool is_ahead = write.event.kv.mod_revision > memory.store.current_revision();
+    return (is_ahead && !is_refused(world, memory, write.via)) ||
+           find_write(world, member, write).kept != WriteState::Missing;
+  });
+  return out;
 }
 
 bool every_write_is_kept(const sim::World& world) {

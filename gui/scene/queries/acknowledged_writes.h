@@ -35,6 +35,10 @@ struct KeptAt {
 KeptAt find_write(const sim::World& world, std::uint32_t member,
                   const AcknowledgedWriteStatus& write);
 
+// Of the latest acknowledged writes, those that the member should have by now and has no record of.
+// requires: it is running
+std::vector<AcknowledgedWriteStatus> lost_writes(const sim::World& world, std::uint32_t member);
+
 // Whether every running member has every acknowledged write, possibly at a different revision than the client was
 // told.
 bool every_write_is_kept(const sim::World& world);

@@ -1,5 +1,6 @@
 // Tests that a view stays true, and keeps its form, when it has room for only a part of its subject.
 #include <optional>
+#include <set>
 
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/debugger/folded_tree.h"
@@ -117,6 +118,57 @@ TEST(TruePictures, AnEntryIsSentOnlyOnceItsMessageHasLeftAndThenWaitsBeforeACut)
   // n1 is at the top.
   EXPECT_GT(item_named(cluster, "n3 to n1")->area.top(),
             item_named(cluster, "n1 and n3 can't")->area.top());
+}
+
+TEST(TruePictures, ATreeOfEightLongRangesIsWholeInAQuarterOfTheWindow) {
+  ShownRun run(1);
+  for (const char* prefix :
+       {"/svc/", "/svc/api/", "/node/", "/cfg/", "/task/", "/svc/db/", "/log/", "/job/10.0.0.7/"})
+    run.run(text("watch {} --prefix", prefix));
+  run.run("watch /cfg/mode\nsettle");
+  run.run("step");
+  const Picture picture = run.draw("interval-tree", {458, 308});
+  for (const Shape& shape : picture.shapes)
+    EXPECT_FALSE(shape.text.contains("folded")) << shape.text;
+  EXPECT_TRUE(picture.subtitle.contains("8 ranges")) << picture.subtitle;
+}
+
+TEST(TruePictures, AWatcherShowsTheEventWhoseRecordItsMemberHasLost) {
+  for (const bool has_bug : {true, false}) {
+    ShownRun run(1);
+    run.run(
+        text("cluster 1 {}\nuntil leader != none within 10s\nrepeat 5 put k% v%\ndel k1\n"
+             "compact 7 --batch-limit 5 --crash n1\nrun 1s\nrestart n1\nrun 5s\nwatch k1 --rev=7 "
+             "&\nrun 1s",
+             has_bug ? "--bug mvcc_restore_ignores_lone_tombstone" : ""));
+    const std::string twin = run.draw("watchers").text_twin();
+    EXPECT_EQ(twin.contains("w1 misses revision 7, because n1 has lost its record."), has_bug)
+        << twin;
+  }
+}
+
+TEST(TruePictures, ValuesOfOnePictureAreWrittenAlike) {
+  ShownRun run(5);
+  run.run("put a up\nput b in\nput c upgrade\nsettle");
+  std::set<std::size_t> quoted;
+  std::set<std::size_t> with_verb;
+  const auto count = [&](const char* view, double width, const char* part) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(run.draw(view, {width, 250}).shapes, [&](const Shape& one) {
+          return one.text.starts_with(part) && (part[0] == '"' || one.text.contains(" = "));
+        }));
+  };
+  for (double width = 220; width < 900; width += 7) {
+    quoted.insert(count("revisions", width, "\""));
+    const Picture logs = run.draw("raft-logs", {width, 250});
+    const auto is_bare = [](const Shape& one) {
+      return one.text.starts_with("b = ") || one.text.starts_with("c = ");
+    };
+    if (std::ranges::any_of(logs.shapes, is_bare))
+      with_verb.insert(count("raft-logs", width, "put "));
+  }
+  EXPECT_EQ(quoted, (std::set<std::size_t>{0, 3}));
+  EXPECT_EQ(with_verb, (std::set<std::size_t>{0}));
 }
 
 }  // namespace

@@ -38,10 +38,7 @@ def main() -> int:
     parser.add_argument("--hours", type=int, default=4, help="with nothing to push, check the commits of these last hours")
     parser.add_argument("--alone", action="store_true", help="only check that each file compiles alone")
     parser.add_argument("--build", type=Path, default=ROOT / "build", help="a configured build folder")
-    parser.add_argument("--passed", action="store_true", help=argparse.SUPPRESS)  # Accepted for older scripts.
     options = parser.parse_args()
-    if options.passed:
-        return 0
     names = project_files()
     for path in options.paths:
         if not path.exists():

@@ -85,7 +85,9 @@ async function openTheMap() {
 
 async function showAllFour() {
   await page.click('#all-four');
-  assert.equal(await shown(), kViews.join(' '));
+  assert.equal(await shown(), 'cluster raft-logs revisions', 'without a watch, two views are strips');
+  await page.click('#tab-watchers');
+  await page.until(async () => await shown() === kViews.join(' '));
   await page.click('#view-menu');
   await page.click('#menu button', 'One large view');
   assert.equal(await shown(['previews']), 'previews');

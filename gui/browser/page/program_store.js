@@ -148,11 +148,12 @@ class ProgramStore {
    * @param {Record<string, string>} files
    */
   static async checkSyntax(files) {
-    const addressOf = (/** @type {string} */ script) => URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
     for (const [name, text] of Object.entries(files).filter(([one]) => /\.c?js$/.test(one))) {
-      const code = addressOf(`postMessage(0); (function () {${text.replace(/^#!/, '//')}\n})`);
-      // Firefox describes an error in an imported script, but not one in the worker's own.
-      const address = addressOf(`importScripts(${JSON.stringify(code)})`);
+      const code = JSON.stringify(`postMessage(0); (function () {${text.replace(/^#!/, '//')}\n})`);
+      // Firefox describes an error in an imported script, but not one in the worker's own. In a page that was opened
+      // from a file, a worker can import only from an address that it has made itself.
+      const script = `importScripts(URL.createObjectURL(new Blob([${code}], { type: 'text/javascript' })))`;
+      const address = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
       const worker = new Worker(address);
       await new Promise((resolve, reject) => {
         worker.onmessage = resolve;
@@ -164,7 +165,7 @@ class ProgramStore {
         };
       }).finally(() => {
         worker.terminate();
-        for (const one of [address, code]) URL.revokeObjectURL(one);
+        URL.revokeObjectURL(address);
       });
     }
   }

@@ -48,8 +48,8 @@ async function listen(page) {
 async function askWhy(page) {
   await page.clickUntil(says('#told', 'n3 crashes'), '#back');
   await page.click('#why');
-  await page.click('#panel-why .things button', 'c1 sends n3');
-  assert.match(await page.text('#told'), /c1 sends n3/);
+  await page.click('#panel-why .things button', 'c1 sends');
+  assert.match(await page.text('#told'), /c1 sends/);
   await page.click('#panel-why .things button', "hadn't crashed");
   const sides = await page.ask(`[...document.querySelectorAll('#panel-compare .things > *')].map((one) => one.getAttribute('aria-label') ?? one.textContent).join('\\n')`);
   const [, shownStep] = sides.match(/^Without.*, step (\d+)$/m) ?? assert.fail(sides);

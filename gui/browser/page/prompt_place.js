@@ -13,8 +13,8 @@ class PromptPlace {
   constructor(run, scenario) {
     this.run = run;
     this.scenario = scenario;
-    new ResizeObserver(() => this.place()).observe(scenario);
-    // In the next frame, because the panel's new height is itself observed.
+    // In the next frame, because each of the two changes the size that the other observes.
+    new ResizeObserver(() => requestAnimationFrame(() => this.place())).observe(scenario);
     new ResizeObserver(() => requestAnimationFrame(() => scenario.style.setProperty('--prompt-height', `${at('command').offsetHeight - 1}px`))).observe(at('command'));
     for (const event of ['stand', 'view', 'fit']) run.addEventListener(event, () => this.showHint());
     run.addEventListener('view', () => this.place());

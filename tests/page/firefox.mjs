@@ -127,8 +127,8 @@ export class Firefox {
 
   async end() {
     const fault = await this.ask('document.body?.dataset.fault').catch(() => null);
-    if (fault) throw new Error(fault);
     this.process.kill();
-    return this.ended;
+    await this.ended;
+    if (fault) throw new Error(fault);
   }
 }

@@ -92,7 +92,7 @@ TEST(WorldChecks, TwoHoldersOfOneLockAreReported) {
   auto& programs =
       inside<Programs>(inside<Clients>(run.world, "clients").edit(2)->edit(), "programs");
   get<client::LockHold>(programs.edit(programs.begin()->first)->work).name = Blob("a");
-  run.perform(locks(3, "c"));
+  run.perform(locks(1, "c"));
 
   EXPECT_THAT(run.found, names("OneHolder",
                                "a of c1 (key created at revision 2) and b of c2 (key created at "

@@ -563,6 +563,14 @@ class TreePainter {
     framing.slots = static_cast<std::int64_t>(margins_.beside);
   }
 
+  // A shortened label misleads less than a node that stands where its parent should.
+  bool fits_with_cut_labels(const Rect& area, Size uncut) {
+    const auto fits = [&](double width) {
+      return width < uncut.width() && fits_whole(area, {width, uncut.height()});
+    };
+    return fits(px(kNaturalTreeBox)) || fits(px(kNarrowTreeBox));
+  }
+
   // Boxes shrink before a small tree is folded, and before a node that changed is.
   TreeFit choose_boxes(const Rect& area) {
     const std::vector<std::size_t> wanted = candidates();
@@ -582,11 +590,7 @@ class TreePainter {
          {std::max(wide, uncut_box()), wide, (wide + narrow) / 2, narrow, tight}) {
       if (fits_whole(area, {width, high})) return TreeFit::Whole;
     }
-    // A shortened label misleads less than a node that stands where its parent should.
-    for (const double width : {px(kNaturalTreeBox), px(kNarrowTreeBox)}) {
-      if (may_shrink && width < tight && fits_whole(area, {width, high}))
-        return TreeFit::WholeWithCutLabels;
-    }
+    if (may_shrink && fits_with_cut_labels(area, {tight, high})) return TreeFit::WholeWithCutLabels;
     // A folded tree needs longer edges, on which the counts of its hidden nodes lie.
     const double gap =
         std::clamp(area.height() / 4 - high, px(kTreeLevelGap), px(kTreeLevelGap + 12));

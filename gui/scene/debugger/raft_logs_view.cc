@@ -292,7 +292,11 @@ class LogPainter {
     }
     const Bytes prefix = shared_prefix(ranges);
     for (const auto& [id, entry] : entries) contents_[id] = content_lines(*entry, prefix);
-    // If one put has no room for its verb, none keeps it beside a value, so that they all look alike.
+    label_puts_alike(entries);
+  }
+
+  // If one put has no room for its verb, none keeps it beside a value.
+  void label_puts_alike(const std::map<CellKey, const raftpb::Entry*>& entries) {
     constexpr std::string_view kVerb = "put ";
     const bool lacks_room = std::ranges::any_of(entries, [&](const auto& one) {
       return entry_kind(*one.second) == "put" &&

@@ -158,7 +158,8 @@ TEST(TruePictures, ValuesOfOnePictureAreWrittenAlike) {
           return one.text.starts_with(part) && (part[0] == '"' || one.text.contains(" = "));
         }));
   };
-  for (double width = 220; width < 900; width += 7) {
+  for (int pixels = 220; pixels < 900; pixels += 7) {
+    const double width = pixels;
     quoted.insert(count("revisions", width, "\""));
     const Picture logs = run.draw("raft-logs", {width, 250});
     const auto is_bare = [](const Shape& one) {
